@@ -2,7 +2,6 @@ package dev.parley.store.table;
 
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.table.file.Disk;
-import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer.CellState;
 import dev.parley.store.table.file.Table;
 import dev.parley.store.table.file.TableInfo;
@@ -37,8 +36,7 @@ record FlushRun(Disk disk, Catalog catalog, int spillBytes, MemTable frozen, Pos
     /** Durable but for its name, and not named by a manifest yet. There must be an entry. */
     static TableInfo write(Disk disk, long number, int spillBytes, MemTable frozen) {
         try (TableWriter writer = new TableWriter(disk, number, spillBytes, frozen.entries())) {
-            frozen.forEachVersion(writer::put);
-            frozen.allRecords().forEach((revision, encoded) -> writer.put(EncodedKeys.revision(revision), encoded));
+            frozen.forEachVersionAndRecord(writer::put);
             for (Map.Entry<byte[], CellState> cell : frozen.allCells()) {
                 switch (cell.getValue()) {
                     case CellState.Present present ->

@@ -33,8 +33,8 @@ final class LayeredMap implements MapView {
     @Override
     public Optional<Version> at(Keyspace keyspace, Key key, long revision) {
         Probe probe = Probe.of(EncodedKeys.version(keyspace, key, Math.min(revision, revisionMax)));
-        for (Layer layer : layers) {
-            Optional<Version> found = layer.version(probe);
+        for (int i = 0; i < layers.size(); i++) {
+            Optional<Version> found = layers.get(i).version(probe);
             if (found.isPresent()) {
                 return found;
             }

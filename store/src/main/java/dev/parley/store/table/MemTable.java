@@ -114,14 +114,16 @@ final class MemTable implements Layer {
         };
     }
 
-    /** For a flush. */
-    void forEachVersion(MemVersions.Visitor visitor) {
-        ofUsers.forEach(visitor);
-        ofCluster.forEach(visitor);
+    /** Told of an entry as a table has it; its content is a part of {@code chunk}. */
+    interface Visitor {
+        void visit(byte[] key, byte[] chunk, int from, int length);
     }
 
-    RecordRun allRecords() {
-        return records;
+    /** For a flush: the versions and then the records, in the order of their keys. */
+    void forEachVersionAndRecord(Visitor visitor) {
+        ofUsers.forEach(visitor);
+        ofCluster.forEach(visitor);
+        records.forEach(visitor);
     }
 
     Iterable<Map.Entry<byte[], CellState>> allCells() {

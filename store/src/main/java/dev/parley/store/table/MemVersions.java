@@ -254,16 +254,12 @@ final class MemVersions {
         ordered = last;
     }
 
-    /** Told of a version. */
-    interface Visitor {
-        void visit(byte[] key, byte[] encoded);
-    }
-
     /** Visits all versions in order, when no more will come. */
-    void forEach(Visitor visitor) {
+    void forEach(MemTable.Visitor visitor) {
         for (Versions all = new Versions(sorted(0, count).iterator(), false); all.hasNext(); ) {
             MemVersion version = all.next();
-            visitor.visit(version.key(), version.encoded());
+            int at = version.position;
+            visitor.visit(version.key(), arena.chunk(at), Arena.offset(at) + HEAD_BYTES, link(at, LENGTH));
         }
     }
 
@@ -344,11 +340,6 @@ final class MemVersions {
         @Override
         public Version version() {
             return MemVersions.this.version(position);
-        }
-
-        byte[] encoded() {
-            int from = Arena.offset(position) + HEAD_BYTES;
-            return Arrays.copyOfRange(arena.chunk(position), from, from + link(position, LENGTH));
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param tables newest first; held until it has ended
  * @param stopped asked now and then; a merge that is to stop leaves its files to the next open
+ * @param afterPage may pause the merge
  */
 record MergeRun(
         Disk disk,
@@ -21,7 +22,8 @@ record MergeRun(
         int spillBytes,
         List<Table> tables,
         MergeRetention retention,
-        BooleanSupplier stopped) {
+        BooleanSupplier stopped,
+        Runnable afterPage) {
     /** @param merged held once, by whoever takes the result; absent when nothing was worth keeping */
     record Merged(List<Table> tables, Optional<Table> merged) {
         void discard() {
@@ -45,7 +47,7 @@ record MergeRun(
     private Optional<TableInfo> write() {
         long subjectsMax =
                 tables.stream().mapToLong(table -> table.info().subjects()).sum();
-        try (TableWriter writer = new TableWriter(disk, catalog.nextNumber(), spillBytes, subjectsMax)) {
+        try (TableWriter writer = new TableWriter(disk, catalog.nextNumber(), spillBytes, subjectsMax, afterPage)) {
             new MergeScan(tables, retention, stopped).run(new MergeScan.Visitor() {
                 @Override
                 public void kept(byte[] key, StoredValue stored, Table table) {

@@ -23,6 +23,7 @@ final class MergeScheduler {
     private final Consumer<Layers> replaceLayers;
     private final MergeReservation reservation;
     private final Reclaimer reclaimer;
+    private final MergeThrottle throttle;
 
     /** Polled by merges under way, on their own threads. */
     private final AtomicBoolean stopped = new AtomicBoolean();
@@ -52,6 +53,7 @@ final class MergeScheduler {
         this.background = background;
         this.state = state;
         this.replaceLayers = replaceLayers;
+        this.throttle = new MergeThrottle(config.tablesMax());
         this.reservation = new MergeReservation(disk);
         this.reclaimer = new Reclaimer(
                 disk, catalog, reservation, config.spillBytes(), background, stopped::get, maintenanceLock);
@@ -71,6 +73,7 @@ final class MergeScheduler {
 
     /** Blocks until the ordinary merge under way has ended. */
     void awaitFinished() {
+        throttle.lift();
         merging.ifPresent(BackgroundTask::result);
     }
 
@@ -101,6 +104,8 @@ final class MergeScheduler {
     }
 
     void startIfDue(long nowNanos) {
+        throttle.observe(
+                nowNanos, state.position().revision(), state.layers().tables().size());
         if (merging.isEmpty()) {
             reclaimer.startIfDue(state.layers().tables(), durableCompaction, nowNanos);
             if (mergeMayBeDue) {
@@ -127,7 +132,8 @@ final class MergeScheduler {
                 durableCompaction, older.isEmpty(), hash -> older.stream().anyMatch(table -> table.mayHold(hash)));
         heldForMerge = List.copyOf(tables.subList(plan.from(), tables.size()));
         heldForMerge.forEach(Table::retain);
-        MergeRun run = new MergeRun(disk, catalog, config.spillBytes(), chosen, retention, stopped::get);
+        MergeRun run =
+                new MergeRun(disk, catalog, config.spillBytes(), chosen, retention, stopped::get, throttle.pauses());
         // A merge that fills the disk would end the node. Without space for it, the next flush has it planned again.
         merging = Optional.of(BackgroundTask.start(background, () -> reservation.within(bytes, run::run)));
     }
@@ -140,6 +146,7 @@ final class MergeScheduler {
     /** Asks merges under way to stop; {@link #close} waits for them. */
     void stop() {
         stopped.set(true);
+        throttle.lift();
     }
 
     /** Waits for merges that have begun, and drops their results. */

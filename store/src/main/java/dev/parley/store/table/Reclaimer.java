@@ -132,7 +132,8 @@ final class Reclaimer {
         if (!estimate.isWorthAMerge()) {
             return Optional.empty();
         }
-        MergeRun run = new MergeRun(disk, catalog, spillBytes, chosen, retention(compactionRevision), stopped);
+        MergeRun run =
+                new MergeRun(disk, catalog, spillBytes, chosen, retention(compactionRevision), stopped, () -> {});
         return reservation.within(estimate.keptBytes(), run::run);
     }
 

@@ -2,6 +2,7 @@ package dev.parley.store.table;
 
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.RevisionRecord;
+import dev.parley.store.table.file.EncodedKeys;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -22,10 +23,6 @@ final class RecordRun {
 
     /** Written last by the one that appends, read first by those that read: what lies below it is there for them. */
     private volatile int count;
-
-    interface Visitor {
-        void visit(long revision, byte[] encoded);
-    }
 
     /**
      * Appends the record of the next revision.
@@ -67,10 +64,12 @@ final class RecordRun {
     }
 
     /** In their order. */
-    void forEach(Visitor visitor) {
+    void forEach(MemTable.Visitor visitor) {
         int there = count;
         for (int index = 0; index < there; index++) {
-            visitor.visit(first + index, encoded(index));
+            byte[] chunk = arena.chunk(positions[index]);
+            int at = Arena.offset(positions[index]);
+            visitor.visit(EncodedKeys.revision(first + index), chunk, at + Integer.BYTES, (int) INT.get(chunk, at));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.parley.store.data.VersionCodec;
 import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer.Probe;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -123,7 +124,8 @@ final class MemVersionsTest {
         put("small", live(3, 10));
         put("a", live(4, 60_000));
         List<String> visited = new ArrayList<>();
-        versions.forEach((key, encoded) -> {
+        versions.forEach((key, chunk, from, length) -> {
+            byte[] encoded = Arrays.copyOfRange(chunk, from, from + length);
             long revision = EncodedKeys.revisionOf(key);
             visited.add(EncodedKeys.keyOf(key) + "@" + revision);
             assertEquals(

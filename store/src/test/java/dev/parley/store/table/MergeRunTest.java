@@ -68,7 +68,7 @@ final class MergeRunTest {
         List<Table> chosen = List.copyOf(newestFirst.subList(from, to));
         List<Table> older = List.copyOf(newestFirst.subList(to, newestFirst.size()));
         MergeRetention retention = new MergeRetention(compactionRevision, older.isEmpty(), olderMayHold);
-        Optional<Table> merged = new MergeRun(disk, catalog, 2048, chosen, retention, () -> false)
+        Optional<Table> merged = new MergeRun(disk, catalog, 2048, chosen, retention, () -> false, () -> {})
                 .run()
                 .merged();
         newestFirst.subList(from, to).clear();

@@ -7,7 +7,9 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.RevisionRecord;
+import dev.parley.store.table.file.EncodedKeys;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,9 @@ class RecordRunTest {
             assertEquals(Optional.of(record(revision)), run.at(revision));
         }
         List<Long> visited = new ArrayList<>();
-        run.forEach((revision, encoded) -> {
+        run.forEach((key, chunk, from, length) -> {
+            long revision = EncodedKeys.recordedRevision(key);
+            byte[] encoded = Arrays.copyOfRange(chunk, from, from + length);
             assertEquals(record(revision), RevisionRecord.decode(revision, Bytes.wrap(encoded)));
             visited.add(revision);
         });

@@ -51,10 +51,7 @@ final class KeySerializer extends NodeSerializer<byte[]> {
         if (keys instanceof byte[][] array) {
             return array[index];
         }
-        Node node = (Node) keys;
-        byte[] key = new byte[node.length(index)];
-        node.page().get(node.start(index), key);
-        return key;
+        return ((Node) keys).copy(index);
     }
 
     @Override

@@ -16,6 +16,17 @@ abstract class NodeSerializer<A> implements GroupSerializer<A> {
 
     /** A node in a page. */
     record Node(ByteBuffer page, int position, int count) {
+        /** A node of keys, which begins with their count. */
+        static Node ofKeys(ByteBuffer page, int position) {
+            return new Node(page, position + 1, page.get(position) & 0x7F);
+        }
+
+        byte[] copy(int index) {
+            byte[] part = new byte[length(index)];
+            page.get(start(index), part);
+            return part;
+        }
+
         int start(int index) {
             int first = position + count * END_BYTES;
             return index == 0 ? first : first + end(index - 1);

@@ -3,6 +3,7 @@ package dev.parley.store.table.file;
 import dev.parley.store.table.file.NodeSerializer.Node;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.Optional;
 
 /**
@@ -28,8 +29,7 @@ final class PageSearch {
 
     /** The first entry at or above the key. */
     Optional<Found> ceiling(byte[] key) {
-        int number = Arrays.binarySearch(keys.firstKeys(), key, Arrays::compareUnsigned);
-        Page page = page(number >= 0 ? number : Math.max(0, -number - 2));
+        Page page = page(lastPageUpTo(key));
         int node = page.lastNodeUpTo(key);
         int index = keys.valueArraySearch(page.keys(node), key);
         if (index < 0) {
@@ -44,6 +44,50 @@ final class PageSearch {
         return page.number + 1 < keys.firstKeys().length
                 ? Optional.of(page(page.number + 1).entry(0, 0))
                 : Optional.empty();
+    }
+
+    /** 0 when even its first key is above. */
+    private int lastPageUpTo(byte[] key) {
+        byte[][] firstKeys = keys.firstKeys();
+        int low = 0;
+        int high = firstKeys.length - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (Arrays.compareUnsigned(firstKeys[middle], key) <= 0) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** Every entry, in order. */
+    Iterator<Found> all() {
+        return new Iterator<>() {
+            private Page page = page(0);
+            private int node;
+            private int index;
+
+            @Override
+            public boolean hasNext() {
+                return node < page.nodes || page.number + 1 < keys.firstKeys().length;
+            }
+
+            @Override
+            public Found next() {
+                if (node == page.nodes) {
+                    page = page(page.number + 1);
+                    node = 0;
+                }
+                Found found = page.entry(node, index);
+                if (++index == page.keys(node).count()) {
+                    node++;
+                    index = 0;
+                }
+                return found;
+            }
+        };
     }
 
     private Page page(int number) {
@@ -88,16 +132,13 @@ final class PageSearch {
         }
 
         Node keys(int node) {
-            int at = begin + bytes.getInt(places + node * Integer.BYTES);
-            return new Node(bytes, at + 1, bytes.get(at) & 0x7F);
+            return Node.ofKeys(bytes, begin + bytes.getInt(places + node * Integer.BYTES));
         }
 
         Found entry(int node, int index) {
             Node keys = keys(node);
             Node values = new Node(bytes, begin + bytes.getInt(places + (nodes + node) * Integer.BYTES), keys.count());
-            byte[] key = new byte[keys.length(index)];
-            bytes.get(keys.start(index), key);
-            return new Found(key, new StoredValue(bytes, values.start(index), values.length(index)));
+            return new Found(keys.copy(index), new StoredValue(bytes, values.start(index), values.length(index)));
         }
     }
 }

@@ -13,9 +13,6 @@ public abstract class PageVolume extends Volume {
     /** The first page begins with the table's header. */
     static final int HEADER_BYTES = 64;
 
-    /** Where in that header MapDB keeps how many pages follow the first one. */
-    static final long FOLLOWING_PAGES_OFFSET = 24;
-
     @Override
     public void ensureAvailable(long offset) {}
 

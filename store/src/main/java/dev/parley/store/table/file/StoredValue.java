@@ -17,7 +17,7 @@ public record StoredValue(ByteBuffer page, int position, int length) {
     public static final byte SPILLED = 1;
     public static final byte REMOVED = 2;
 
-    static final int SPILLED_BYTES = 1 + Long.BYTES + Integer.BYTES + Integer.BYTES;
+    static final int POINTER_BYTES = Long.BYTES + Integer.BYTES + Integer.BYTES;
 
     public byte kind() {
         return page.get(position);
@@ -44,11 +44,5 @@ public record StoredValue(ByteBuffer page, int position, int length) {
 
     int spilledCrc() {
         return page.getInt(position + 1 + Long.BYTES + Integer.BYTES);
-    }
-
-    byte[] copy() {
-        byte[] stored = new byte[length];
-        page.get(position, stored);
-        return stored;
     }
 }

@@ -133,9 +133,12 @@ public final class Table implements Layer {
                 || !filter.mayHold(probe.hash())) {
             return Optional.empty();
         }
-        return read(() -> ceiling(probe.key())
-                .filter(found -> EncodedKeys.sameSubject(found.key(), probe.key()))
-                .map(found -> decodeVersion(found.key(), found.stored())));
+        return read(() -> {
+            PageSearch.Found found = ceiling(probe.key()).orElse(null);
+            return found != null && EncodedKeys.sameSubject(found.key(), probe.key())
+                    ? Optional.of(decodeVersion(found.key(), found.stored()))
+                    : Optional.empty();
+        });
     }
 
     /** The first entry at or above an encoded key. */
@@ -184,10 +187,17 @@ public final class Table implements Layer {
 
     /** Everything, in order, for a merge. */
     public Iterator<Map.Entry<byte[], StoredValue>> all() {
-        return new Stored<>(read(entries::entryIterator)) {
+        Iterator<PageSearch.Found> all = read(search::all);
+        return new Iterator<>() {
             @Override
-            Map.Entry<byte[], StoredValue> entry(byte[] key, StoredValue stored) {
-                return Map.entry(key, stored);
+            public boolean hasNext() {
+                return all.hasNext();
+            }
+
+            @Override
+            public Map.Entry<byte[], StoredValue> next() {
+                PageSearch.Found next = read(all::next);
+                return Map.entry(next.key(), next.stored());
             }
         };
     }

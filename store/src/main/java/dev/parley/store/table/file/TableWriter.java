@@ -1,24 +1,24 @@
 package dev.parley.store.table.file;
 
+import dev.parley.store.merkle.Sha256;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import org.mapdb.SortedTableMap;
 
 /** Writes one table, entry by entry in the order of encoded keys. One thread. */
 public final class TableWriter implements AutoCloseable {
-    private static final int NODE_ENTRIES = 8;
 
     private final Disk disk;
     private final TableInfo named;
     private final int spillBytes;
     private final Disk.Output out;
-    private final WritingVolume pages;
+    private final Runnable afterPage;
+    private final PageWriter pages;
     private final ValueWriter values;
-    private final SortedTableMap.Sink<byte[], Object> sink;
     private final BloomFilter.Builder filter;
     private byte[] lastKey = {};
-    private long entries;
     private long subjects;
     private long revisionMin = Long.MAX_VALUE;
     private long revisionMax;
@@ -28,42 +28,56 @@ public final class TableWriter implements AutoCloseable {
      * @param subjectsMax at least as many as different keys and cells will come; more make the filter less useful
      */
     public TableWriter(Disk disk, long number, int spillBytes, long subjectsMax) {
+        this(disk, number, spillBytes, subjectsMax, () -> {});
+    }
+
+    /** @param afterPage runs when a page was written, and when one was read back; may pause the thread */
+    public TableWriter(Disk disk, long number, int spillBytes, long subjectsMax, Runnable afterPage) {
+        this.afterPage = afterPage;
         this.disk = disk;
         this.named = new TableInfo(number, 0, "", 0, "", 0, 0, 0, 0);
         this.spillBytes = spillBytes;
         out = disk.create(named.file());
-        pages = new WritingVolume(out);
+        pages = new PageWriter(out, afterPage);
         values = new ValueWriter(disk, named.valuesFile());
-        sink = SortedTableMap.create(pages, new KeySerializer(), new NodeSerializer.Values())
-                .pageSize(PageVolume.PAGE_BYTES)
-                .nodeSize(NODE_ENTRIES)
-                .createFromSink();
         filter = new BloomFilter.Builder(subjectsMax);
     }
 
     public void put(byte[] key, byte[] content) {
-        store(key, content.length > spillBytes ? values.append(content) : inline(content));
+        put(key, content, 0, content.length);
+    }
+
+    /** The content is a part of {@code source}. */
+    public void put(byte[] key, byte[] source, int from, int length) {
+        if (length > spillBytes) {
+            spill(key, source, from, length);
+        } else {
+            store(key, StoredValue.INLINE, ByteBuffer.wrap(source), from, length);
+        }
     }
 
     public void putRemovedCell(byte[] key) {
-        store(key, new byte[] {StoredValue.REMOVED});
+        store(key, StoredValue.REMOVED, ByteBuffer.allocate(0), 0, 0);
     }
 
     /** An entry of another table, which is held. */
     public void copy(byte[] key, StoredValue stored, Table from) {
-        store(key, stored.kind() == StoredValue.SPILLED ? values.append(from.content(stored)) : stored.copy());
+        if (stored.kind() == StoredValue.SPILLED) {
+            spill(key, from.content(stored), 0, stored.spilledLength());
+        } else {
+            store(key, stored.kind(), stored.page(), stored.position() + 1, stored.length() - 1);
+        }
     }
 
-    private static byte[] inline(byte[] content) {
-        byte[] stored = new byte[1 + content.length];
-        stored[0] = StoredValue.INLINE;
-        System.arraycopy(content, 0, stored, 1, content.length);
-        return stored;
+    private void spill(byte[] key, byte[] source, int from, int length) {
+        store(key, StoredValue.SPILLED, values.append(source, from, length), 0, StoredValue.POINTER_BYTES);
     }
 
-    private void store(byte[] key, byte[] stored) {
-        sink.put(key, stored);
-        entries++;
+    private void store(byte[] key, byte kind, ByteBuffer source, int from, int length) {
+        if (Arrays.compareUnsigned(lastKey, key) >= 0) {
+            throw new IllegalArgumentException("the keys of a table must ascend");
+        }
+        pages.add(key, kind, source, from, length);
         switch (key[0]) {
             case EncodedKeys.VERSION -> {
                 countRevision(EncodedKeys.revisionOf(key));
@@ -88,12 +102,11 @@ public final class TableWriter implements AutoCloseable {
     }
 
     public boolean isEmpty() {
-        return entries == 0;
+        return pages.entries() == 0;
     }
 
     /** Makes the files durable, but not their names, and reads them back. There must be an entry. */
     public TableInfo finish() {
-        sink.create();
         int[] crcs = pages.finish();
         writeIndex(crcs);
         out.sync();
@@ -121,7 +134,7 @@ public final class TableWriter implements AutoCloseable {
                 (int) crc.getValue(),
                 pages.crcOfFirstKeys(),
                 values.sizeBytes(),
-                entries,
+                pages.entries(),
                 subjects,
                 revisionMax == 0 ? 0 : revisionMin,
                 revisionMax);
@@ -134,13 +147,17 @@ public final class TableWriter implements AutoCloseable {
             TableFooter footer = TableFooter.of(file);
             CheckedVolume written = new CheckedVolume(file, footer.pageCrcs(file));
             written.opened();
-            for (int page = 0; page < footer.pages(); page++) {
-                written.getByte((long) page << PageVolume.PAGE_SHIFT);
+            MessageDigest digest = Sha256.begin();
+            for (long at = 0; at < file.sizeBytes(); at += PageVolume.PAGE_BYTES) {
+                ByteBuffer slice = at < written.length() ? written.sliceAt(at) : file.sliceAt(at);
+                digest.update(slice.slice(
+                        MappedFile.positionIn(at), (int) Math.min(PageVolume.PAGE_BYTES, file.sizeBytes() - at)));
+                afterPage.run();
             }
             return new TableInfo(
                     named.number(),
                     file.sizeBytes(),
-                    FileDigests.sha256Of(file),
+                    Sha256.hex(digest),
                     footer.valuesBytes(),
                     valuesSha256,
                     footer.entries(),

@@ -23,24 +23,23 @@ final class ValueWriter implements AutoCloseable {
         return sizeBytes;
     }
 
-    /** @return the stored value that points to {@code content} */
-    byte[] append(byte[] content) {
+    /** @return what points to this part of {@code source}, see {@link StoredValue} */
+    ByteBuffer append(byte[] source, int from, int length) {
         Disk.Output open = out;
         if (open == null) {
             open = disk.create(file);
             out = open;
         }
         CRC32C crc = new CRC32C();
-        crc.update(content);
-        digest.update(content);
-        open.write(sizeBytes, ByteBuffer.wrap(content));
-        ByteBuffer pointer = ByteBuffer.allocate(StoredValue.SPILLED_BYTES);
-        pointer.put(StoredValue.SPILLED)
+        crc.update(source, from, length);
+        digest.update(source, from, length);
+        open.write(sizeBytes, ByteBuffer.wrap(source, from, length));
+        ByteBuffer pointer = ByteBuffer.allocate(StoredValue.POINTER_BYTES)
                 .putLong(sizeBytes)
-                .putInt(content.length)
+                .putInt(length)
                 .putInt((int) crc.getValue());
-        sizeBytes += content.length;
-        return pointer.array();
+        sizeBytes += length;
+        return pointer;
     }
 
     /** Makes it durable. @return its SHA-256 */
