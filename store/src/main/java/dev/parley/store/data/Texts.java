@@ -47,6 +47,16 @@ public final class Texts {
                 .toString();
     }
 
+    /** Whether it has 1 to {@code charsMax} characters, all from the blank to the tilde, and so can be the value of a header. */
+    public static boolean isPrintableAscii(String text, int charsMax) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return !text.isEmpty() && text.length() <= charsMax;
+    }
+
     private static boolean isHalf(int character) {
         return character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE;
     }

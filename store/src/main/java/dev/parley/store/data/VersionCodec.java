@@ -19,12 +19,15 @@ public final class VersionCodec {
 
     private static final Bytes ENCODED_TOMBSTONE = Bytes.wrap(new byte[] {TOMBSTONE});
 
+    /** With a content type that has a code, so that most versions need no second buffer. */
+    private static final int HEAD_BYTES = 26;
+
     private VersionCodec() {}
 
     public static Bytes encode(Version version) {
         return switch (version) {
             case Version.Live live ->
-                new BinaryWriter(32 + live.value().size())
+                new BinaryWriter(HEAD_BYTES + live.value().size())
                         .u8(LIVE)
                         .i64(live.createRevision())
                         .i64(live.version())

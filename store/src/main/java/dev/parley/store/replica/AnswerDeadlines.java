@@ -1,11 +1,12 @@
 package dev.parley.store.replica;
 
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -22,7 +23,11 @@ final class AnswerDeadlines implements AutoCloseable {
             CompletableFuture.delayedExecutor(GRACE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final LongSupplier nanos;
-    private final Set<Expected<?>> waiting = ConcurrentHashMap.newKeySet();
+    private final AtomicLong lastNumber = new AtomicLong();
+
+    /** By number, because the first identity hash of an object takes a call into the JVM. */
+    private final Map<Long, Expected<?>> waiting = new ConcurrentHashMap<>();
+
     private volatile boolean closed;
 
     /** @param nanos the clock to which deadlines refer */
@@ -33,6 +38,7 @@ final class AnswerDeadlines implements AutoCloseable {
 
     /** An answer that somebody waits for. The first one counts. */
     final class Expected<T> {
+        private final long number = lastNumber.incrementAndGet();
         private final long deadlineNanos;
         private final T whenOver;
         private final Consumer<T> answered;
@@ -47,7 +53,7 @@ final class AnswerDeadlines implements AutoCloseable {
         /** @param answer made only when it counts */
         void answer(Supplier<T> answer) {
             if (given.compareAndSet(false, true)) {
-                waiting.remove(this);
+                waiting.remove(number);
                 answered.accept(answer.get());
             }
         }
@@ -56,7 +62,7 @@ final class AnswerDeadlines implements AutoCloseable {
     /** @param whenOver the answer when there is no other in time */
     <T> Expected<T> expect(long deadlineNanos, T whenOver, Consumer<T> answered) {
         Expected<T> expected = new Expected<>(deadlineNanos, whenOver, answered);
-        waiting.add(expected);
+        waiting.put(expected.number, expected);
         return expected;
     }
 
@@ -65,7 +71,7 @@ final class AnswerDeadlines implements AutoCloseable {
             CHECKS.execute(this::check); // first, so that no answer that fails to be taken ends the checks
         }
         long overdue = nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS);
-        for (Expected<?> expected : waiting) {
+        for (Expected<?> expected : waiting.values()) {
             if (expected.deadlineNanos < overdue) {
                 expire(expected);
             }

@@ -8,9 +8,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -92,12 +94,28 @@ final class ChangeHub {
     }
 
     void changed(List<RevisionRecord> records) {
+        Set<Keyspace> changed = EnumSet.noneOf(Keyspace.class);
         for (RevisionRecord record : records) {
             remember(record);
-            if (count > 0) {
-                notifyMet(record);
+            for (int i = 0; i < record.changes().size(); i++) {
+                changed.add(record.changes().get(i).keyspace());
             }
         }
+        if (mayBeAwaited(changed)) {
+            records.forEach(this::notifyMet);
+        }
+    }
+
+    /** A node itself always waits for changes of the cluster, which need not be compared with each write of a key. */
+    private boolean mayBeAwaited(Set<Keyspace> changed) {
+        for (Keyspace keyspace : changed) {
+            for (Interest interest : byRange) {
+                if (interest.isMetBy(keyspace)) {
+                    return true;
+                }
+            }
+        }
+        return !byKey.isEmpty();
     }
 
     private void remember(RevisionRecord record) {

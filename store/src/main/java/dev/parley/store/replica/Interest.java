@@ -40,7 +40,7 @@ record Interest(Keyspace keyspace, KeyRange range, long since, long deadlineNano
         return false;
     }
 
-    private boolean isMetBy(Keyspace changed) {
+    boolean isMetBy(Keyspace changed) {
         return changed == keyspace || changed == Keyspace.CONFIG && keyspace == Keyspace.CONFIG_TRAIL;
     }
 

@@ -35,7 +35,8 @@ public record ReplicaConfig(
      */
     public record Pipelining(
             int batchesInFlightMax, int batchesUnresolvedMax, int barriersUnresolvedMax, int batchBytesMax) {
-        public static final Pipelining DEFAULT = new Pipelining(4, 16, 1, 128 << 10);
+        /** Up to 356 entries count as untrimmed however fast the tables are written. Larger ones would have a bulk load wait for the log. */
+        public static final Pipelining DEFAULT = new Pipelining(4, 16, 1, 96 << 10);
     }
 
     /**

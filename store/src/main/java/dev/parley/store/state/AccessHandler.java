@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.Rights;
 import dev.parley.store.command.AccessCommand;
@@ -39,11 +40,13 @@ final class AccessHandler {
         if (rights.isUnlimited()) {
             return Optional.empty();
         }
-        return new CommandNeeds(run.map(), run.revision(), submission.user())
-                .of(command).stream()
-                        .flatMap(need -> rights.missing(need).stream())
-                        .findFirst()
-                        .map(missing -> new Outcome.Denied(missing.toString()));
+        for (Need need : new CommandNeeds(run.map(), run.revision(), submission.user()).of(command)) {
+            Optional<Permission> missing = rights.missing(need);
+            if (missing.isPresent()) {
+                return Optional.of(new Outcome.Denied(missing.get().toString()));
+            }
+        }
+        return Optional.empty();
     }
 
     static Outcome decide(BatchContext run, Submission submission, AccessCommand command, Precondition precondition) {

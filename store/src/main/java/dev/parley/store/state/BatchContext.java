@@ -176,11 +176,10 @@ final class BatchContext {
      * @return how often it was written since it was created
      */
     long put(Keyspace keyspace, Key key, String contentType, Bytes value) {
-        Optional<Live> former = map.liveAt(keyspace, key, revision);
-        long created = former.map(Live::createRevision).orElse(nextRevision());
-        long version = former.map(Live::version).orElse(0L) + 1;
-        map.put(keyspace, key, new Live(created, nextRevision(), version, LeaseId.NONE, contentType, value));
-        return version;
+        Live live = PendingChanges.Numbers.of(map.liveAt(keyspace, key, revision))
+                .next(nextRevision(), LeaseId.NONE, contentType, value);
+        map.put(keyspace, key, live);
+        return live.version();
     }
 
     /** Ends the next revision, whose versions are in the map by now, and makes it the newest. */

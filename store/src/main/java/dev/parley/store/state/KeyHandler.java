@@ -6,9 +6,13 @@ import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.Command.Precondition.Match;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.Version.Live;
+import dev.parley.store.state.PendingChanges.Numbers;
+import java.util.List;
 import java.util.Optional;
 
 /** Puts and deletes of single keys and ranges. Conflicts with leases are named before failed preconditions. */
@@ -16,6 +20,25 @@ final class KeyHandler {
     private KeyHandler() {}
 
     static Outcome put(BatchContext run, String author, Command.Put put) {
+        if (!(put.lease() instanceof LeaseChoice.None) || !run.quotas().isEmpty()) {
+            return putCounted(run, author, put);
+        }
+        Numbers former = Numbers.of(run.map().liveAt(Keyspace.KV, put.key(), run.revision()));
+        if (former.lease() != LeaseId.NONE) {
+            return putCounted(run, author, put);
+        }
+        Optional<Outcome> refusal = preconditionRefusal(put.key(), former.modRevision(), put.precondition());
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Live stored = former.next(run.nextRevision(), LeaseId.NONE, put.contentType(), put.value());
+        run.map().put(Keyspace.KV, put.key(), stored);
+        run.commit(author, List.of(new Change(Keyspace.KV, put.key())));
+        return new Outcome.Stored(run.revision(), stored.version(), !former.exists(), Optional.empty());
+    }
+
+    /** A lease or a quota may count the key. Most puts need none of this bookkeeping. */
+    private static Outcome putCounted(BatchContext run, String author, Command.Put put) {
         PendingChanges pending = new PendingChanges(run);
         Optional<Outcome> refusal = LeaseHandler.choiceRefusal(run, put.lease());
         if (refusal.isPresent()) {

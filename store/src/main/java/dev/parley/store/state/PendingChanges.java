@@ -71,7 +71,12 @@ final class PendingChanges {
         }
 
         static Numbers of(Optional<Live> live) {
-            return live.map(Numbers::of).orElse(OF_MISSING);
+            return live.isPresent() ? of(live.get()) : OF_MISSING;
+        }
+
+        /** The version that a put makes of the key. */
+        Live next(long revision, long nextLease, String contentType, Bytes value) {
+            return new Live(exists() ? createRevision : revision, revision, version + 1, nextLease, contentType, value);
         }
 
         boolean exists() {
@@ -131,8 +136,7 @@ final class PendingChanges {
     /** @param lease must exist or be the one granted here; {@link LeaseId#NONE} for none */
     Live put(Key key, Bytes value, String contentType, long lease) {
         Numbers former = numbers(key);
-        long created = former.exists() ? former.createRevision() : revision();
-        Live live = new Live(created, revision(), former.version() + 1, lease, contentType, value);
+        Live live = former.next(revision(), lease, contentType, value);
         after.put(key, live);
         weight += former.weight();
         touched = true;
