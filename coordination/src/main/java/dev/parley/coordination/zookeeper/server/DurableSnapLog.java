@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.zookeeper.server.DataTree;
@@ -48,6 +49,12 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
     /** Whether a log file was made whose name has not been forced yet. */
     private boolean newLogFile;
 
+    /** Of the log that is being written; empty when the next transaction begins another one. */
+    private Optional<LogPadding> padding = Optional.empty();
+
+    /** Of the logs since the last snapshot, as of the last commit. */
+    private long committedBytes;
+
     /** Whether a log could not be written. What its file holds since then is unknown, so nothing may follow it. */
     private boolean failed;
 
@@ -83,8 +90,29 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
             committed = zxid - 1;
         }
         appended = zxid;
-        newLogFile |= Files.exists(directory.resolve(Util.makeLogName(zxid)));
+        if (padding.isEmpty()) {
+            newLogFile = true;
+            padding = Optional.of(new LogPadding(directory.resolve(Util.makeLogName(zxid))));
+        }
         return true;
+    }
+
+    @Override
+    public synchronized void rollLog() throws IOException {
+        padding = Optional.empty();
+        super.rollLog();
+    }
+
+    /** ZooKeeper asks after each append whether a snapshot is due. Without its own padding it knows the size only after a commit. */
+    @Override
+    public synchronized long getTotalLogSize() {
+        return committedBytes;
+    }
+
+    @Override
+    public synchronized void setTotalLogSize(long size) {
+        committedBytes = size;
+        super.setTotalLogSize(size);
     }
 
     /** Returns when what was appended would survive a loss of power. */
@@ -100,6 +128,11 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
             committed = appended;
             if (committed != NOTHING) {
                 mark.write(committed);
+            }
+            long before = committedBytes;
+            committedBytes = super.getTotalLogSize();
+            if (padding.isPresent()) {
+                padding.get().committed(committedBytes - before);
             }
         } catch (IOException failure) {
             throw failed(failure);

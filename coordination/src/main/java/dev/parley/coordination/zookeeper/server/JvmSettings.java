@@ -21,25 +21,37 @@ public final class JvmSettings {
     public static final int PACKET_OVERHEAD_BYTES = 16 << 10;
 
     private static final String SNAPSHOT_LIMIT = "zookeeper.snapSizeLimitInKb";
-    private static final String ALLOCATION = "zookeeper.preAllocSize";
 
-    /** Eight of the largest batches. */
+    /** Ten of the largest batches. */
     private static final long SNAPSHOT_LIMIT_KB_MIN = 1_024;
 
     /** Without these, acknowledged writes can be lost; a -D on the command line does not change them. */
     private static final Map<String, String> SAFETY = Map.of(
-            "jute.maxbuffer", Integer.toString(PACKET_BYTES_MAX),
-            "zookeeper.db.autocreate", "false",
-            "zookeeper.snapshot.trust.empty", "false",
-            "zookeeper.forceSync", "yes",
-            "zookeeper.admin.enableServer", "false",
-            "zookeeper.4lw.commands.whitelist", "");
+            "jute.maxbuffer",
+            Integer.toString(PACKET_BYTES_MAX),
+            "zookeeper.db.autocreate",
+            "false",
+            "zookeeper.snapshot.trust.empty",
+            "false",
+            "zookeeper.forceSync",
+            "yes",
+            // DurableSnapLog pads the logs itself, and must know when a new one begins.
+            "zookeeper.preAllocSize",
+            "0",
+            "zookeeper.txnLogSizeLimitInKb",
+            "-1",
+            // A member that once copied a snapshot has a gap in its logs, so it must not teach a follower from them.
+            "zookeeper.snapshotSizeFactor",
+            "-1",
+            "zookeeper.admin.enableServer",
+            "false",
+            "zookeeper.4lw.commands.whitelist",
+            "");
 
     /** What keeps heap, disk and start small. A -D on the command line wins. */
     private static final Map<String, String> TUNING = Map.ofEntries(
             Map.entry("zookeeper.snapCount", "50000"),
             Map.entry(SNAPSHOT_LIMIT, "32768"),
-            Map.entry(ALLOCATION, "8192"),
             // Every entry is read once by each node through its own server: nothing to gain from caching answers.
             Map.entry("zookeeper.maxResponseCacheSize", "0"),
             Map.entry("zookeeper.maxGetChildrenResponseCacheSize", "0"),
@@ -82,10 +94,8 @@ public final class JvmSettings {
                 System.setProperty(name, value);
             }
         });
-        snapshotLimits(
-                        Long.getLong(SNAPSHOT_LIMIT, SNAPSHOT_LIMIT_KB_MIN),
-                        Long.getLong(ALLOCATION, SNAPSHOT_LIMIT_KB_MIN))
-                .forEach(System::setProperty);
+        System.setProperty(
+                SNAPSHOT_LIMIT, Long.toString(snapshotLimitKb(Long.getLong(SNAPSHOT_LIMIT, SNAPSHOT_LIMIT_KB_MIN))));
         SAFETY.forEach(System::setProperty);
         if (BinaryInputArchive.maxBuffer != PACKET_BYTES_MAX) {
             throw new IllegalStateException("ZooKeeper's classes were loaded with jute.maxbuffer="
@@ -96,19 +106,12 @@ public final class JvmSettings {
     }
 
     /**
-     * A snapshot is due when the log has grown by half the limit or more. ZooKeeper counts space that it allocates ahead as grown, so a
-     * small limit would be passed by each new log, and a snapshot made after every transaction.
+     * A snapshot is due when the log has grown by half the limit or more. With a tiny limit that would be after every transaction.
      *
      * @param limitKb log size at which a snapshot is made at the latest; ZooKeeper takes 0 and less for none, but fails with 0
-     * @param allocationKb how much a log grows at once
      */
-    static Map<String, String> snapshotLimits(long limitKb, long allocationKb) {
-        if (limitKb <= 0) {
-            return Map.of(SNAPSHOT_LIMIT, "-1");
-        }
-        long limit = Math.max(limitKb, SNAPSHOT_LIMIT_KB_MIN);
-        return Map.of(
-                SNAPSHOT_LIMIT, Long.toString(limit), ALLOCATION, Long.toString(Math.min(allocationKb, limit / 4)));
+    static long snapshotLimitKb(long limitKb) {
+        return limitKb <= 0 ? -1 : Math.max(limitKb, SNAPSHOT_LIMIT_KB_MIN);
     }
 
     static void onExitRequested(IntConsumer listener) {

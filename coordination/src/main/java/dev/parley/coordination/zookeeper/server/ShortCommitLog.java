@@ -15,7 +15,7 @@ import org.apache.zookeeper.txn.TxnHeader;
 /**
  * Keeps few committed proposals in the heap for followers that lag. ZooKeeper limits their number alone, and by its system property to no
  * less than 500; but one may be a batch of small writes, or a single write as large as a packet. A follower that lags further
- * gets them from the disk.
+ * gets a snapshot.
  */
 class ShortCommitLog extends ZKDatabase {
     private static final int PROPOSALS_MAX = 150;

@@ -26,8 +26,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.SyncRequestProcessor;
 import org.apache.zookeeper.server.ZKDatabase;
-import org.apache.zookeeper.server.persistence.FilePadding;
-import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +65,6 @@ final class PowerCutTest {
     Path directory;
 
     private final int usualSnapCount = SyncRequestProcessor.getSnapCount();
-    private final long usualAllocation = FilePadding.getPreAllocSize();
     private final SplittableRandom random = new SplittableRandom(SEED);
     private final Map<String, Integer> acknowledged = new ConcurrentHashMap<>();
     private final List<Cut> cuts = new ArrayList<>();
@@ -77,14 +74,12 @@ final class PowerCutTest {
     @BeforeEach
     void makeSnapshotsOften() {
         SyncRequestProcessor.setSnapCount(30);
-        FileTxnLog.setPreallocSize(16 << 10);
         System.setProperty(FORCE, "no");
     }
 
     @AfterEach
     void asUsual() {
         SyncRequestProcessor.setSnapCount(usualSnapCount);
-        FileTxnLog.setPreallocSize(usualAllocation);
         JvmSettings.apply();
     }
 
