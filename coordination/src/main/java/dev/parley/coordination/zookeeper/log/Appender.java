@@ -1,17 +1,21 @@
 package dev.parley.coordination.zookeeper.log;
 
+import dev.parley.coordination.zookeeper.server.ServingMember.Outcome;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -37,10 +41,14 @@ final class Appender {
     private final LongConsumer onStored;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
 
+    private final List<Id> ids;
+
+    /** The tickets of the appends that were sent over the current link and are not answered yet. */
+    private final Set<Long> inFlight = new LinkedHashSet<>();
+
     private State state = State.DOWN;
     private boolean announced;
     private boolean lookAgain;
-    private int inFlight;
     private int rollAttempts;
     private long segment = -1;
     private long base;
@@ -49,6 +57,7 @@ final class Appender {
     Appender(LogContext context, LongConsumer onStored) {
         this.context = context;
         this.onStored = onStored;
+        this.ids = context.acl().stream().map(ACL::getId).toList();
     }
 
     void append(long ticket, Bytes entry) {
@@ -76,6 +85,8 @@ final class Appender {
     void disconnected() {
         state = State.DOWN;
         announced = false;
+        inFlight.forEach(ticket -> context.emit(new LogEvent.AppendLost(ticket)));
+        inFlight.clear();
         while (!held.isEmpty()) {
             context.emit(new LogEvent.AppendLost(held.poll().ticket()));
         }
@@ -91,7 +102,7 @@ final class Appender {
     }
 
     private void send(LogConnection link, long ticket, Bytes entry) {
-        inFlight++;
+        inFlight.add(ticket);
         long target = segment;
         long targetBase = base;
         List<Op> append = List.of(
@@ -101,19 +112,15 @@ final class Appender {
                         entry.unsafeArray(),
                         context.acl(),
                         CreateMode.PERSISTENT_SEQUENTIAL));
-        link.handle()
-                .multi(
-                        append,
-                        (rc, path, ctx, results) ->
-                                context.run(() -> answered(link, ticket, target, targetBase, rc, results)),
-                        null);
+        link.submit(ids, append, outcome -> context.run(() -> answered(link, ticket, target, targetBase, outcome)));
     }
 
-    private void answered(
-            LogConnection link, long ticket, long target, long targetBase, int rc, List<OpResult> results) {
-        inFlight--;
-        switch (LogContext.code(rc)) {
-            case OK -> stored(link, ticket, target, targetBase, (OpResult.CreateResult) results.get(1));
+    private void answered(LogConnection link, long ticket, long target, long targetBase, Outcome outcome) {
+        if (!inFlight.remove(ticket)) {
+            return; // it was reported as lost when its link ended
+        }
+        switch (outcome.code()) {
+            case OK -> stored(link, ticket, target, targetBase, outcome.path());
             case BADVERSION, NONODE -> {
                 context.emit(new LogEvent.AppendRefused(ticket));
                 if (context.isCurrent(link) && target == segment && state == State.OPEN) {
@@ -129,10 +136,10 @@ final class Appender {
         announceWhenReady();
     }
 
-    private void stored(LogConnection link, long ticket, long target, long targetBase, OpResult.CreateResult created) {
-        OptionalInt sequence = LogPaths.sequenceOf(created.getPath());
+    private void stored(LogConnection link, long ticket, long target, long targetBase, String path) {
+        OptionalInt sequence = LogPaths.sequenceOf(path);
         if (sequence.isEmpty()) {
-            context.broken("bad-name", "ZooKeeper named an entry " + created.getPath());
+            context.broken("bad-name", "ZooKeeper named an entry " + path);
             return;
         }
         long index = targetBase + sequence.getAsInt();
@@ -267,7 +274,7 @@ final class Appender {
     /** Only with an empty pipeline: a lost append must not be answered after a later one was sent. */
     private void announceWhenReady() {
         Optional<LogConnection> link = context.link();
-        if (!announced && state == State.OPEN && inFlight == 0 && link.isPresent()) {
+        if (!announced && state == State.OPEN && inFlight.isEmpty() && link.isPresent()) {
             announced = true;
             context.emit(new LogEvent.Connected(link.get().session()));
             context.hint();

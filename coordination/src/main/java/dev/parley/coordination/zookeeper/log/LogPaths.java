@@ -5,12 +5,13 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /** Where the znodes of one log lie, and what their names say. Pure. */
-record LogPaths(String logs, UUID log) {
+record LogPaths(UUID log, String root) {
     private static final String ENTRY_PREFIX = "e-";
     private static final int DIGITS = 10;
 
-    String root() {
-        return logs + "/" + log;
+    /** @param logs the znode below which all logs lie */
+    LogPaths(String logs, UUID log) {
+        this(log, logs + "/" + log);
     }
 
     String segment(long number) {

@@ -2,7 +2,6 @@ package dev.parley.coordination.zookeeper.log;
 
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.connection.SessionListener;
-import dev.parley.coordination.zookeeper.server.ServingMember;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
@@ -142,8 +141,7 @@ public final class ZooKeeperLog implements ReplicatedLog {
     private final class Sessions implements SessionListener {
         @Override
         public void connected(ZooKeeper handle, long session) {
-            LogConnection link =
-                    new LogConnection(handle, session, connection.serving().map(ServingMember::tree));
+            LogConnection link = new LogConnection(handle, session, connection.serving());
             context.run(() -> onConnected(link));
         }
 

@@ -28,6 +28,10 @@ public final class CommittedTree {
         ended = true;
     }
 
+    boolean hasEnded() {
+        return ended;
+    }
+
     /** What there is at a path. */
     public sealed interface Look {
         /** @param data not to be changed */

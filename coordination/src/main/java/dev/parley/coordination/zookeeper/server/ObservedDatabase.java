@@ -1,7 +1,11 @@
 package dev.parley.coordination.zookeeper.server;
 
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.jute.Record;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -12,7 +16,13 @@ import org.apache.zookeeper.txn.TxnHeader;
 final class ObservedDatabase extends ShortCommitLog {
     private record Waiting(long zxid, Runnable task) {}
 
+    private record RequestId(long session, int number) {}
+
+    /** For the whole process, because a session may outlive a database. */
+    private static final AtomicInteger LAST_REQUEST = new AtomicInteger();
+
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    private final Map<RequestId, Consumer<DataTree.ProcessTxnResult>> expected = new ConcurrentHashMap<>();
 
     ObservedDatabase(FileTxnSnapLog storage) {
         super(storage);
@@ -21,6 +31,13 @@ final class ObservedDatabase extends ShortCommitLog {
     @Override
     public DataTree.ProcessTxnResult processTxn(TxnHeader header, Record transaction, TxnDigest digest) {
         DataTree.ProcessTxnResult result = super.processTxn(header, transaction, digest);
+        if (header.getCxid() < 0) {
+            Consumer<DataTree.ProcessTxnResult> asking =
+                    expected.remove(new RequestId(header.getClientId(), header.getCxid()));
+            if (asking != null) {
+                asking.accept(result);
+            }
+        }
         runDue();
         return result;
     }
@@ -34,8 +51,21 @@ final class ObservedDatabase extends ShortCommitLog {
         runDue();
     }
 
-    /** Forgets the tasks that wait. */
+    /**
+     * Numbers a request that comes over no connection. Clients count upwards from 1 and give a few numbers just below 0 a meaning, so these
+     * lie far below.
+     *
+     * @param then told of its result on the thread that applies transactions, which it must not block
+     */
+    int expect(long session, Consumer<DataTree.ProcessTxnResult> then) {
+        int number = Integer.MIN_VALUE + Math.floorMod(LAST_REQUEST.incrementAndGet(), 1 << 30);
+        expected.put(new RequestId(session, number), then);
+        return number;
+    }
+
+    /** Forgets the tasks that wait, and the results that are expected. */
     void forgetWaiting() {
+        expected.clear();
         waiting.clear();
     }
 

@@ -103,7 +103,7 @@ final class QuorumMember implements Server {
             Optional<LongSupplier> lastProposed = server instanceof LeaderZooKeeperServer leading
                     ? Optional.of(leading.getLeader()::getLastProposed)
                     : Optional.empty();
-            return new ServingMember(config, database, () -> acceptedEpoch(peer), lastProposed);
+            return new ServingMember(config, server, database, () -> acceptedEpoch(peer), lastProposed);
         }
 
         private static long acceptedEpoch(QuorumPeer peer) {

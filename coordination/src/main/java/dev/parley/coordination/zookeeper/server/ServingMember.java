@@ -1,15 +1,26 @@
 package dev.parley.coordination.zookeeper.server;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.MultiOperationRecord;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.server.Request;
+import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.ServerCnxn;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.util.ZxidUtils;
 
 /** The server in this process while it serves clients, as the leader of its ensemble or as a follower. Any thread. */
 public final class ServingMember {
     private final CommittedTree tree;
+    private final ZooKeeperServer zooKeeper;
     private final ObservedDatabase database;
     private final int server;
     private final Set<Integer> ensemble;
@@ -19,10 +30,12 @@ public final class ServingMember {
     /** @param lastProposed the newest transaction that was sent to the members; empty for a follower */
     ServingMember(
             EmbeddedConfig config,
+            ZooKeeperServer zooKeeper,
             ObservedDatabase database,
             LongSupplier acceptedEpoch,
             Optional<LongSupplier> lastProposed) {
         this.tree = new CommittedTree(database.getDataTree());
+        this.zooKeeper = zooKeeper;
         this.database = database;
         this.server = config.myId();
         this.ensemble = config.peers().stream().map(EmbeddedConfig.Peer::id).collect(Collectors.toSet());
@@ -54,6 +67,42 @@ public final class ServingMember {
             var leader = new Voter(server, ensemble, ZxidUtils.getEpochFromZxid(zxid));
             database.whenApplied(zxid, () -> then.accept(leader));
         });
+    }
+
+    /** What became of a transaction. @param path that its last operation made; empty when it failed */
+    public record Outcome(Code code, String path) {}
+
+    /**
+     * Hands the server a transaction of a client in this process. Over the connection it would pass three more threads on its way there, and
+     * three on the way back. The ensemble checks session and rights as for any other.
+     *
+     * @param session the id of one that is connected to this server
+     * @param ids as which the session has authenticated
+     * @param operations the last one creates a znode
+     * @param then told on the thread that applies transactions, which it must not block; never when the server ends before, which cuts the
+     *     connection
+     * @return false when the server has ended, and nothing was sent
+     */
+    public boolean submit(long session, List<Id> ids, List<Op> operations, Consumer<Outcome> then) {
+        if (tree.hasEnded() || !zooKeeper.isRunning()) {
+            return false;
+        }
+        int number = database.expect(session, result -> {
+            if (!tree.hasEnded()) {
+                Code code = Code.get(result.err);
+                then.accept(new Outcome(code, code == Code.OK ? result.multiResult.getLast().path : ""));
+            }
+        });
+        var request = new Request(
+                null,
+                session,
+                number,
+                OpCode.multi,
+                RequestRecord.fromRecord(new MultiOperationRecord(operations)),
+                ids);
+        request.setOwner(ServerCnxn.me);
+        zooKeeper.submitRequestNow(request);
+        return true;
     }
 
     /** The server may apply from now on what was not agreed on. */

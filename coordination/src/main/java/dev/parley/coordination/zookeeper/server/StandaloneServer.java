@@ -67,7 +67,8 @@ final class StandaloneServer implements Server {
                         config.isSecure());
                 connections.startup(server);
                 // It acknowledges what it has applied, and nobody else can lead.
-                started.serving = Optional.of(new ServingMember(config, database, () -> 0, Optional.of(() -> 0)));
+                started.serving =
+                        Optional.of(new ServingMember(config, server, database, () -> 0, Optional.of(() -> 0)));
             } catch (IOException | RuntimeException failure) {
                 started.close();
                 throw failure;

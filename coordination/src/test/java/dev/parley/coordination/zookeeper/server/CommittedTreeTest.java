@@ -1,20 +1,29 @@
 package dev.parley.coordination.zookeeper.server;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.TcpProxy;
 import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.server.CommittedTree.Look;
+import dev.parley.coordination.zookeeper.server.ServingMember.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,5 +95,55 @@ final class CommittedTreeTest {
                 look = tree.look("/alone");
             }
         }
+    }
+
+    @Test
+    void aTransactionWithoutAConnectionIsAnsweredOnlyWhenAMajorityHasIt() throws Exception {
+        EmbeddedZooKeeper leader = leader();
+        try (EnsembleConnection connection = TestConnections.open(leader.connectString())) {
+            ServingMember member = leader.serving().orElseThrow();
+            List<Id> ids = List.of(connection.acl().getFirst().getId());
+            assertEquals(
+                    new Outcome(Code.OK, "/agreed"),
+                    create(member, connection, ids, "/agreed").get(30, SECONDS));
+
+            proxies.forEach(TcpProxy::isolate);
+            CompletableFuture<Outcome> alone = create(member, connection, ids, "/alone");
+            await().atMost(LIMIT).until(member.tree()::hasEnded);
+            leader.close();
+
+            assertFalse(alone.isDone());
+            assertFalse(member.submit(1, ids, List.of(), alone::complete), "a server that has ended takes nothing");
+        }
+    }
+
+    @Test
+    void everyMemberChecksTheRightsOfATransactionWithoutAConnection() throws Exception {
+        for (EmbeddedZooKeeper server : members) {
+            try (EnsembleConnection connection = TestConnections.open(server.connectString())) {
+                ServingMember member = server.serving().orElseThrow();
+                String path = "/" + members.indexOf(server);
+                List<Id> ids = List.of(connection.acl().getFirst().getId());
+                List<Id> others = List.of(new Id("digest", "parley:other"));
+                assertEquals(
+                        new Outcome(Code.OK, path),
+                        create(member, connection, ids, path).get(30, SECONDS));
+                assertEquals(
+                        new Outcome(Code.NOAUTH, ""),
+                        create(member, connection, others, path + "/below").get(30, SECONDS));
+            }
+        }
+    }
+
+    private static CompletableFuture<Outcome> create(
+            ServingMember member, EnsembleConnection connection, List<Id> ids, String path) throws Exception {
+        long session = connection.curator().getZookeeperClient().getZooKeeper().getSessionId();
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        assertTrue(member.submit(
+                session,
+                ids,
+                List.of(Op.create(path, new byte[1], connection.acl(), CreateMode.PERSISTENT)),
+                outcome::complete));
+        return outcome;
     }
 }
