@@ -189,8 +189,11 @@ final class CompareCommand implements Runnable {
     }
 
     private static Function<Load, BenchReport> window(BenchPlan plan) {
-        return load -> run(plan.by(load.byGrpc() ? Protocol.GRPC : plan.protocol())
-                .with(load.workload(), load.connections(), plan.duration()));
+        return load -> {
+            QuietStores.await(plan.duration());
+            return run(plan.by(load.byGrpc() ? Protocol.GRPC : plan.protocol())
+                    .with(load.workload(), load.connections(), plan.duration()));
+        };
     }
 
     private static BenchReport run(BenchPlan plan) {

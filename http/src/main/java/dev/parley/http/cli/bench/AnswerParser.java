@@ -2,6 +2,7 @@ package dev.parley.http.cli.bench;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -28,7 +29,8 @@ final class AnswerParser {
         DONE
     }
 
-    private final StringBuilder line = new StringBuilder(128);
+    private byte[] line = new byte[128];
+    private int lineBytes;
     private final byte[] tail = new byte[TAIL_BYTES];
     private int tailBytes;
     private State state = State.STATUS;
@@ -44,7 +46,7 @@ final class AnswerParser {
         chunked = false;
         keepAlive = true;
         tailBytes = 0;
-        line.setLength(0);
+        lineBytes = 0;
     }
 
     /** Takes bytes up to the end of the answer. @return whether the end was there */
@@ -79,18 +81,21 @@ final class AnswerParser {
 
     private void readLine(ByteBuffer bytes) {
         while (bytes.hasRemaining()) {
-            char c = (char) (bytes.get() & 0xff);
-            if (c == '\n') {
-                String text = line.toString();
-                line.setLength(0);
+            byte unit = bytes.get();
+            if (unit == '\n') {
+                String text = new String(line, 0, lineBytes, StandardCharsets.ISO_8859_1);
+                lineBytes = 0;
                 onLine(text);
                 return;
             }
-            if (c != '\r') {
-                line.append(c);
+            if (lineBytes == line.length) {
+                if (lineBytes >= LINE_BYTES_MAX) {
+                    throw new IllegalStateException("a line of the answer is longer than " + LINE_BYTES_MAX);
+                }
+                line = Arrays.copyOf(line, 2 * lineBytes);
             }
-            if (line.length() > LINE_BYTES_MAX) {
-                throw new IllegalStateException("a line of the answer is longer than " + LINE_BYTES_MAX);
+            if (unit != '\r') {
+                line[lineBytes++] = unit;
             }
         }
     }

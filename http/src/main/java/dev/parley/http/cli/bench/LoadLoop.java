@@ -78,9 +78,7 @@ final class LoadLoop {
             }
             while (nanos.getAsLong() < endNanos
                     && (requests.hasNext() || !selector.keys().isEmpty() || !retries.isEmpty())) {
-                selector.select(20);
-                selector.selectedKeys().forEach(this::serve);
-                selector.selectedKeys().clear();
+                selector.select(this::serve, 20);
                 reconnect();
             }
             for (Connection connection : open) {
