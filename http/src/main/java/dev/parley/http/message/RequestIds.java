@@ -1,6 +1,9 @@
 package dev.parley.http.message;
 
+import dev.parley.store.data.Texts;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -24,13 +27,15 @@ public final class RequestIds {
         this.fresh = fresh;
     }
 
-    /** @param sent the value of {@link #HEADER} */
-    public String of(Optional<String> sent) {
-        return sent.filter(RequestIds::isUsable).orElseGet(fresh);
+    /** Makes ids that follow a random one. They are no secrets, and to draw each would take a lock that all requests share. */
+    public static Supplier<String> countingFrom(UUID first) {
+        AtomicLong next = new AtomicLong(first.getLeastSignificantBits());
+        return () -> new UUID(first.getMostSignificantBits(), next.getAndIncrement()).toString();
     }
 
-    private static boolean isUsable(String id) {
-        return !id.isEmpty() && id.length() <= CHARS_MAX && id.chars().allMatch(unit -> unit >= ' ' && unit < 0x7F);
+    /** @param sent the value of {@link #HEADER} */
+    public String of(Optional<String> sent) {
+        return sent.filter(id -> Texts.isPrintableAscii(id, CHARS_MAX)).orElseGet(fresh);
     }
 
     /** The value of {@link #TRACE_HEADER}; empty when it was not sent, or is malformed. */

@@ -22,6 +22,7 @@ import dev.parley.http.api.cluster.SnapshotOffers;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.audit.AuditWriter;
+import dev.parley.http.message.RequestIds;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.process.ProcessParts;
@@ -378,7 +379,7 @@ final class NodeAssembly {
         var clocks = new Environment(
                 environment.nanos(),
                 environment.epochMillis(),
-                () -> environment.ids().get().toString(),
+                RequestIds.countingFrom(environment.ids().get()),
                 environment.secrets());
         var services =
                 new NodeServices(replica, state, internal, gossip.forRequests(), storeFiles, board, processes, clocks);

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -74,7 +75,9 @@ final class ApiHandler extends Handler.Abstract {
         Request request = requestOf(sent, client, part);
         var exchange = api.begin(request, writer.to(request, sent, response, Callback.from(callback, part::close)));
         if (exchange.isPrompt() && client.readArrived()) {
-            exchange.run();
+            exchange.runPromptly(ClientEndPoint.of(sent)
+                    .<Executor>map(end -> end::runOnSelector)
+                    .orElse(RequestDispatcher.ANSWERING));
         } else {
             Thread.ofVirtual().name("parley-http-request").start(exchange);
         }
@@ -103,6 +106,7 @@ final class ApiHandler extends Handler.Abstract {
     private static final class JettyClient implements Request.Client {
         private final org.eclipse.jetty.server.Request request;
         private final ByteArrayOutputStream arrived = new ByteArrayOutputStream(0);
+        private boolean allArrived;
         private boolean sentMore;
 
         JettyClient(org.eclipse.jetty.server.Request request) {
@@ -139,6 +143,7 @@ final class ApiHandler extends Handler.Abstract {
                 arrived.writeBytes(bytes);
                 chunk.release();
                 if (chunk.isLast()) {
+                    allArrived = true;
                     return true;
                 }
             }
@@ -147,10 +152,12 @@ final class ApiHandler extends Handler.Abstract {
 
         @Override
         public InputStream body() {
+            InputStream first = new ByteArrayInputStream(arrived.toByteArray());
+            if (allArrived) {
+                return first;
+            }
             InputStream rest = new Body(Content.Source.asInputStream(request));
-            return arrived.size() == 0
-                    ? rest
-                    : new SequenceInputStream(new ByteArrayInputStream(arrived.toByteArray()), rest);
+            return arrived.size() == 0 ? rest : new SequenceInputStream(first, rest);
         }
 
         /**

@@ -15,6 +15,8 @@ import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.internal.HttpConnection;
+import org.eclipse.jetty.util.thread.Invocable;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.Stranger {
     private final SchemeInAuthority scheme = new SchemeInAuthority();
     private final Strangers strangers;
+    private final ManagedSelector selector;
+    private final String address;
     private volatile boolean belongs;
 
-    /** The client has yet to read what was written last, so there is nothing of it to read; that would take as long as to parse a request. */
-    private boolean hasJustWritten;
+    /** Whether the selector goes on watching for input although it has reported some. */
+    private volatile boolean staysWatched;
+
+    /** See {@link #expectNoInput}. */
+    private int readsToSkip;
 
     private @Nullable Runnable atEnd;
     private boolean ended;
@@ -38,11 +45,19 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
             Strangers strangers) {
         super(channel, selector, key, scheduler);
         this.strangers = strangers;
+        this.selector = selector;
+        this.address = getRemoteSocketAddress() instanceof InetSocketAddress remote && remote.getAddress() != null
+                ? remote.getAddress().getHostAddress()
+                : "";
     }
 
     /** That of a request, also inside TLS; empty when Jetty itself made the request. */
     static Optional<ClientEndPoint> of(Request request) {
-        EndPoint end = request.getConnectionMetaData().getConnection().getEndPoint();
+        return of(request.getConnectionMetaData().getConnection().getEndPoint());
+    }
+
+    /** The end point itself, or the one around it when it is inside TLS. */
+    static Optional<ClientEndPoint> of(EndPoint end) {
         EndPoint outer = end instanceof SslConnection.SslEndPoint secure
                 ? secure.getSslConnection().getEndPoint()
                 : end;
@@ -56,9 +71,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
 
     /** Of the client, or of the proxy before it. */
     String address() {
-        return getRemoteSocketAddress() instanceof InetSocketAddress remote && remote.getAddress() != null
-                ? remote.getAddress().getHostAddress()
-                : "";
+        return address;
     }
 
     /** As {@link dev.parley.http.message.Request.Client#belongTo}. */
@@ -86,17 +99,47 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
                 && !many.getSession().getStreams().isEmpty();
     }
 
+    /** Runs a task that never waits on the thread that reads from this client, and from many others. */
+    void runOnSelector(Runnable task) {
+        selector.submit(selecting -> task.run());
+    }
+
+    /**
+     * Jetty stops watching a connection while its request is served, which takes two system calls and wakes the selector once more. But
+     * clients hardly ever send before they have their answer, so this one stops only when input comes that nobody waits for.
+     */
     @Override
-    public boolean flush(ByteBuffer... buffers) throws IOException {
-        hasJustWritten = true;
-        return super.flush(buffers);
+    public @Nullable Runnable onSelected() {
+        staysWatched = false; // first, so that whoever begins to wait from now on tells the selector
+        Runnable task = super.onSelected();
+        if (!isFillInterested()) {
+            return isWriteInterested() ? task : null;
+        }
+        if (task != null && Invocable.getInvocationType(task) == InvocationType.NON_BLOCKING) {
+            // The selector runs this task itself, so it does not find the same input again.
+            super.needsFillInterest();
+            staysWatched = true;
+        }
+        return task;
+    }
+
+    @Override
+    protected void needsFillInterest() {
+        if (!staysWatched) {
+            super.needsFillInterest();
+        }
+    }
+
+    /** The client has yet to read its answer. Jetty would try twice to read the next request, which takes as long as to parse one. */
+    void expectNoInput() {
+        readsToSkip = isOutputShutdown() || isInputShutdown() ? 0 : 2;
     }
 
     /** When this finds nothing, Jetty has the selector watch for something. */
     @Override
     public int fill(ByteBuffer buffer) throws IOException {
-        if (hasJustWritten) {
-            hasJustWritten = false;
+        if (readsToSkip > 0) {
+            readsToSkip--;
             return 0;
         }
         int filled = super.fill(buffer);

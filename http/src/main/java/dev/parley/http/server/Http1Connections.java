@@ -46,6 +46,15 @@ final class Http1Connections extends HttpConnectionFactory {
             return Runnable::run;
         }
 
+        /** Called when an answer was sent. */
+        @Override
+        public void run() {
+            if (isRequestBufferEmpty()) {
+                ClientEndPoint.of(getEndPoint()).ifPresent(ClientEndPoint::expectNoInput);
+            }
+            super.run();
+        }
+
         /** Called when the idle time of the connection is over. @return whether it is to be closed */
         @Override
         public boolean onIdleExpired(TimeoutException timeout) {

@@ -200,8 +200,10 @@ public final class ParleyHttp implements AutoCloseable {
         http.setUriCompliance(UriCompliance.UNSAFE);
         // A target that names a host wins over the header Host, RFC 9112 section 3.2.2.
         http.setHttpCompliance(HttpCompliance.RFC9110.with("parley", HttpCompliance.Violation.MISMATCHED_AUTHORITY));
-        // Otherwise a value, of an Idempotency-Key too, appears in the case of an earlier one on the same connection.
+        // Otherwise a value that Jetty knows, such as a content type, appears in the case that Jetty gives it.
         http.setHeaderCacheCaseSensitive(true);
+        // Each connection would have a cache of 100 kB, in which to find a header takes longer than to read it.
+        http.setHeaderCacheSize(0);
         http.setSendServerVersion(false);
         http.setSendXPoweredBy(false);
         http.setRequestHeaderSize(REQUEST_HEAD_BYTES_MAX);

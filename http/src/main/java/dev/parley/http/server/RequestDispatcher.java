@@ -109,6 +109,8 @@ final class RequestDispatcher {
         /** Empty while it makes no difference who asks. */
         private Optional<RequestAccess> rights = Optional.empty();
 
+        private Executor answering = later;
+
         private Exchange(Request request, Sender sender) {
             this.request = request;
             this.sender = sender;
@@ -122,6 +124,16 @@ final class RequestDispatcher {
                     && match.get().route().handlers().get(request.method()) instanceof Handling.Prompt
                     && !request.hasHeader("Origin")
                     && !access.isAuditWaitedFor();
+        }
+
+        /**
+         * As {@link #run}, when the exchange {@linkplain #isPrompt is prompt} and the whole body is there.
+         *
+         * @param shared runs what never waits. That holds for the answer to a write, while a read may wait for the disk
+         */
+        void runPromptly(Executor shared) {
+            answering = request.changes() ? shared : later;
+            run();
         }
 
         @Override
@@ -161,7 +173,7 @@ final class RequestDispatcher {
             switch (handling(request, found)) {
                 case Handling.Waiting(var handler) -> send(() -> handler.answer(request, found.rest()));
                 case Handling.Prompt(var handler) ->
-                    handler.answer(request, found.rest()).thenAcceptAsync(work -> send(onBehalf(work)), later);
+                    handler.answer(request, found.rest()).thenAcceptAsync(work -> send(onBehalf(work)), answering);
             }
         }
 

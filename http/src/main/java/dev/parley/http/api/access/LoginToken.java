@@ -29,8 +29,8 @@ record LoginToken(String user, long expiresAtMillis) {
 
     /** Empty when it is none, or was not made by the cluster. */
     static Optional<LoginToken> parse(String text, UnaryOperator<String> sign, UnaryOperator<String> passwordHash) {
-        int end = text.lastIndexOf('.');
-        if (!text.startsWith(PREFIX) || end <= PREFIX.length()) {
+        int end = text.startsWith(PREFIX) ? text.lastIndexOf('.') : -1;
+        if (end <= PREFIX.length()) {
             return Optional.empty();
         }
         String content = text.substring(0, end);

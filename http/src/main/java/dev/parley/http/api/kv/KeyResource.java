@@ -22,6 +22,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.Texts;
 import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica;
 import java.time.Duration;
@@ -137,8 +138,6 @@ public final class KeyResource implements Resource {
 
     /** Whether the text can be sent back as a header. */
     static boolean isContentType(String type) {
-        return !type.isEmpty()
-                && type.length() <= CONTENT_TYPE_CHARS_MAX
-                && type.chars().allMatch(unit -> unit >= ' ' && unit < 0x7F);
+        return Texts.isPrintableAscii(type, CONTENT_TYPE_CHARS_MAX);
     }
 }

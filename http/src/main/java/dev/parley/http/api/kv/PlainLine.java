@@ -17,6 +17,10 @@ import java.util.Optional;
  */
 final class PlainLine {
     private static final LeaseChoice NO_LEASE = new LeaseChoice.None();
+    private static final byte[] PUT = "put".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] KEY = "key".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] VALUE = "value".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CONTENT_TYPE = "content_type".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] bytes;
     private final int end;
@@ -36,7 +40,7 @@ final class PlainLine {
     }
 
     private Optional<Command> put() {
-        if (!takes('{') || !textIs("put") || !takes(':') || !takes('{')) {
+        if (!takes('{') || !textIs(PUT) || !takes(':') || !takes('{')) {
             return Optional.empty();
         }
         Optional<Bytes> key = Optional.empty();
@@ -44,11 +48,11 @@ final class PlainLine {
         Optional<Bytes> type = Optional.empty();
         do {
             Optional<Bytes> read;
-            if (key.isEmpty() && textIs("key")) {
+            if (key.isEmpty() && textIs(KEY)) {
                 read = key = field();
-            } else if (value.isEmpty() && textIs("value")) {
+            } else if (value.isEmpty() && textIs(VALUE)) {
                 read = value = field();
-            } else if (type.isEmpty() && textIs("content_type")) {
+            } else if (type.isEmpty() && textIs(CONTENT_TYPE)) {
                 read = type = field();
             } else {
                 return Optional.empty();
@@ -95,9 +99,8 @@ final class PlainLine {
     }
 
     /** Goes past this text, if it comes next. */
-    private boolean textIs(String name) {
+    private boolean textIs(byte[] wanted) {
         skipBlanks();
-        byte[] wanted = name.getBytes(StandardCharsets.ISO_8859_1);
         int close = at + 1 + wanted.length;
         boolean found = close < end
                 && bytes[at] == '"'

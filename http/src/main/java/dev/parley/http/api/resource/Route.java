@@ -35,7 +35,7 @@ public record Route(
         /**
          * Reads the request and returns at once.
          *
-         * @return what makes the answer, as soon as that is possible; runs on a thread of its own, which may wait
+         * @return what makes the answer, as soon as that is possible; it may wait only when the request is a read
          */
         CompletionStage<Supplier<Answer>> answer(Request request, String rest);
     }

@@ -12,11 +12,12 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.TextEncoding;
+import dev.parley.store.data.Texts;
+import dev.parley.store.merkle.Sha256;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.RememberedAnswers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,9 +61,7 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
     private static Optional<String> idempotencyKey(Request request) {
         Optional<String> key = request.header("Idempotency-Key");
         key.ifPresent(text -> {
-            if (text.isEmpty()
-                    || text.length() > IDEMPOTENCY_KEY_CHARS_MAX
-                    || !text.chars().allMatch(unit -> unit >= ' ' && unit < 0x7F)) {
+            if (!Texts.isPrintableAscii(text, IDEMPOTENCY_KEY_CHARS_MAX)) {
                 throw Problem.header(
                         "Idempotency-Key",
                         "Idempotency-Key must be 1 to " + IDEMPOTENCY_KEY_CHARS_MAX + " printable ASCII characters.");
@@ -145,7 +144,7 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
                 author,
                 idempotencyKey.map(key -> new Submission.Idempotency(
                         key + "\nline " + line,
-                        Bytes.wrap(sha256().digest(content.get().unsafeArray())))),
+                        Bytes.wrap(Sha256.begin().digest(content.get().unsafeArray())))),
                 fences);
     }
 
@@ -185,7 +184,7 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
     }
 
     private static Bytes fingerprint(Request request, Bytes body) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.begin();
         add(digest, request.method());
         add(digest, request.path());
         add(digest, request.query());
@@ -199,13 +198,5 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
     private static void add(MessageDigest digest, String part) {
         digest.update(part.getBytes(StandardCharsets.UTF_8));
         digest.update((byte) 0);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }
