@@ -1,7 +1,8 @@
 -- One generator for both stores, so that both are measured alike:
 --   wrk ... -s load.lua URL -- parley|etcd put|get
 --   wrk ... -s load.lua URL -- parley config      # changes of the configuration, each of the next path
--- Keys: 100,000, chosen at random. Values: 128 bytes. etcd's HTTP gateway takes keys and values in base64.
+-- LOAD_HEADER in the environment is sent with each request, such as "Authorization: Bearer …".
+-- Keys: the 100,000 of parley bench, chosen at random. Values: 128 bytes. etcd's HTTP gateway takes keys and values in base64.
 local keys_count, value_bytes = 100000, 128
 local digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
 
@@ -19,7 +20,7 @@ local function base64(text)
   return table.concat(out)
 end
 
-local function key(i) return string.format("bench/%06d", i) end
+local function key(i) return string.format("bench/%09d", i) end
 
 local function value()
   local letters = {}
@@ -37,6 +38,8 @@ function init(args)
   end
   local changes = 0
   local json, text = { ["Content-Type"] = "application/json" }, { ["Content-Type"] = "text/plain" }
+  local name, content = (os.getenv("LOAD_HEADER") or ""):match("^(.-): (.*)$")
+  if name then wrk.headers[name], json[name], text[name] = content, content, content end
   local requests = {
     ["parley put"] = function()
       return wrk.format("PUT", "/v1/kv/" .. key(math.random(0, keys_count - 1)), text, values[math.random(64)])
