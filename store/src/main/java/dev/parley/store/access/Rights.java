@@ -31,13 +31,27 @@ public final class Rights {
 
     /** The first part of a need that nothing covers, as a permission that would; empty when the user may do it. */
     public Optional<Permission> missing(Need need) {
+        if (unlimited || need instanceof Need.Of of && isCoveredByOne(of)) {
+            return Optional.empty();
+        }
         return switch (need) {
             case Need.Somewhere somewhere ->
-                unlimited || permissions.stream().anyMatch(own -> isOf(own, need))
+                permissions.stream().anyMatch(own -> isOf(own, need))
                         ? Optional.empty()
                         : Optional.of(new Permission(need.verb(), need.kind(), KeyRange.ALL));
             case Need.Of of -> uncovered(of, of.range()).map(range -> new Permission(of.verb(), of.kind(), range));
         };
+    }
+
+    /** Nearly every request is, and is asked about several times. */
+    private boolean isCoveredByOne(Need.Of need) {
+        for (int i = 0; i < permissions.size(); i++) {
+            Permission own = permissions.get(i);
+            if (isOf(own, need) && own.range().contains(need.range())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean covers(Permission permission) {
@@ -52,7 +66,7 @@ public final class Rights {
     /** Goes from the start of the range to its end, from one permission to the next. */
     private Optional<KeyRange> uncovered(Need need, KeyRange wanted) {
         KeyRange rest = wanted;
-        while (!unlimited && !rest.isEmpty()) {
+        while (!rest.isEmpty()) {
             Optional<Bytes> reached = Optional.of(rest.start());
             Optional<Bytes> nextStart = rest.end();
             for (Permission own : permissions) {

@@ -11,7 +11,7 @@ public record KeyRange(Bytes start, Optional<Bytes> end) {
 
     public KeyRange {
         Bounds.size("start", start, Limits.RANGE_BOUND_BYTES_MAX);
-        end.ifPresent(bound -> Bounds.size("end", bound, Limits.RANGE_BOUND_BYTES_MAX));
+        Bounds.size("end", end.orElse(Bytes.EMPTY), Limits.RANGE_BOUND_BYTES_MAX);
     }
 
     public static KeyRange single(Key key) {
@@ -51,6 +51,12 @@ public record KeyRange(Bytes start, Optional<Bytes> end) {
     public boolean contains(Key key) {
         return key.bytes().compareTo(start) >= 0
                 && end.map(bound -> key.bytes().compareTo(bound) < 0).orElse(true);
+    }
+
+    /** Whether the other one begins and ends within this one. */
+    public boolean contains(KeyRange other) {
+        return start.compareTo(other.start) <= 0
+                && (end.isEmpty() || other.end.isPresent() && other.end.get().compareTo(end.get()) <= 0);
     }
 
     /** Whether there can be a key in both. */

@@ -89,12 +89,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     /** Whether requests need rights now. */
     public boolean enforces() {
-        return rights.mode().equals(Optional.of(Mode.ENFORCE));
+        return rights.are(Mode.ENFORCE);
     }
 
     /** Whether it makes no difference who asks: the cluster has no rights, and this node writes nobody down but those who change them. */
     boolean isOff() {
-        return !auditsAlways && rights.areOff();
+        return !auditsAlways && rights.are(Mode.OFF);
     }
 
     private void endForbidden() {
@@ -147,20 +147,18 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
      */
     Caller identify(Request request, Optional<Route> route, Trail trail) {
         Object basis = rights.basis();
-        Optional<Mode> mode = rights.mode();
-        if (mode.equals(Optional.of(Mode.OFF))) {
+        if (rights.are(Mode.OFF)) {
             return anybody(request.address(), basis, trail, proofOf(request, false));
         }
-        boolean isOpen = request.method().equals("OPTIONS")
-                || route.filter(RouteNeeds::isOpen).isPresent();
+        boolean isOpen = request.method().equals("OPTIONS") || route.isPresent() && RouteNeeds.isOpen(route.get());
         boolean shown = request.hasHeader("Authorization");
         // Whoever asks whether the node lives must hear that, whatever else they show.
-        boolean isHeldBack = route.filter(RouteNeeds::isForEverybody).isEmpty();
+        boolean isHeldBack = route.isEmpty() || !RouteNeeds.isForEverybody(route.get());
         Optional<Proof> proof = proofOf(request, isHeldBack);
         if (shown && proof.isEmpty()) {
             trail.by(authenticator.claimed(request.headerLines("Authorization").getFirst()));
         }
-        if (proof.isEmpty() && !isOpen && mode.equals(Optional.of(Mode.ENFORCE))) {
+        if (proof.isEmpty() && !isOpen && enforces()) {
             String detail = shown
                     ? "The token is not one of this cluster, or has ended."
                     : "This takes a token; send it as Authorization: Bearer.";
@@ -183,7 +181,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
      */
     public Caller identify(Optional<String> authorization, String address, Trail trail) {
         Object basis = rights.basis();
-        if (rights.mode().equals(Optional.of(Mode.OFF))) {
+        if (rights.are(Mode.OFF)) {
             return trail == Trail.NONE
                     ? Caller.ANYBODY
                     : anybody(address, basis, trail, authorization.flatMap(shown -> check(shown, address, false)));
@@ -202,10 +200,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     }
 
     private Caller caller(Optional<Proof> proof, String address, Object basis, Trail trail) {
-        proof.ifPresent(known -> trail.by(known.user()));
-        return proof.map(known ->
-                        new Caller(known.user(), address, known.counts(), known.endsAtMillis(), this, basis, trail))
-                .orElseGet(() -> new Caller("", address, () -> true, 0, this, basis, trail));
+        if (proof.isEmpty()) {
+            return new Caller("", address, () -> true, 0, this, basis, trail);
+        }
+        Proof known = proof.get();
+        trail.by(known.user());
+        return new Caller(known.user(), address, known.counts(), known.endsAtMillis(), this, basis, trail);
     }
 
     /** @throws Problem when this node has not known for too long whether rights have changed */
@@ -278,7 +278,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     @Override
     public Optional<Permission> missing(String user, Need need, boolean asks) {
-        Mode mode = rights.mode().orElse(Mode.OFF); // without a state there is nothing to be had
+        Mode mode = rights.mode();
         if (mode == Mode.OFF) {
             return Optional.empty();
         }

@@ -103,18 +103,20 @@ final class AgreedRights implements AutoCloseable {
 
     /** Another object whenever a right, a user or the mode has changed. */
     Object basis() {
-        return known().<Object>map(now -> now).orElse(this);
-    }
-
-    /** Empty while this node has no state. */
-    Optional<Mode> mode() {
-        return known().map(now -> now.state().mode());
-    }
-
-    /** Whether the cluster has no rights; false while this node has no state. */
-    boolean areOff() {
         Optional<Known> now = known();
-        return now.isPresent() && now.get().state().mode() == Mode.OFF;
+        return now.isPresent() ? now.get() : this;
+    }
+
+    /** {@link Mode#OFF} while this node has no state, because then there is nothing to be had. */
+    Mode mode() {
+        Optional<Known> now = known();
+        return now.isPresent() ? now.get().state().mode() : Mode.OFF;
+    }
+
+    /** Whether this is the mode of the cluster; false while this node has no state. */
+    boolean are(Mode mode) {
+        Optional<Known> now = known();
+        return now.isPresent() && now.get().state().mode() == mode;
     }
 
     /** Whether this node knows, or knew within the last hour, what the cluster has agreed on. */
@@ -128,8 +130,12 @@ final class AgreedRights implements AutoCloseable {
 
     Rights of(String user) {
         Optional<Known> now = known();
-        return now.isEmpty()
-                ? Rights.NONE
+        if (now.isEmpty()) {
+            return Rights.NONE;
+        }
+        Rights remembered = now.get().rights().get(user);
+        return remembered != null
+                ? remembered
                 : now.get().rights().computeIfAbsent(user, asked -> look((view, revision) ->
                                 Optional.of(Access.rights(view, asked, revision)))
                         .orElse(Rights.NONE));
@@ -153,7 +159,8 @@ final class AgreedRights implements AutoCloseable {
 
     /** What was shown and found right since the rights have changed. */
     Optional<Access.Token> remembered(String shown) {
-        return known().map(now -> now.tokens().get(shown));
+        Optional<Known> now = known();
+        return Optional.ofNullable(now.isPresent() ? now.get().tokens().get(shown) : null);
     }
 
     /** @param isRight whether the secret that was shown belongs to the token with this id */

@@ -70,10 +70,11 @@ final class Authenticator {
             return login.filter(token -> token.expiresAtMillis() > epochMillis.getAsLong())
                     .map(token -> whilePasswordIsSame(token.user(), token.expiresAtMillis()));
         }
-        return token(shown)
-                .map(token -> new Proof(
-                        token.user(), () -> token(shown).isPresent(), token.expiresAtMillis(), TOKEN + token.name()))
-                .or(() -> ProcessToken.parse(shown, secrets::sign).flatMap(this::ofProcess));
+        Access.Token token = token(shown).orElse(null);
+        return token == null
+                ? ProcessToken.parse(shown, secrets::sign).flatMap(this::ofProcess)
+                : Optional.of(new Proof(
+                        token.user(), () -> token(shown).isPresent(), token.expiresAtMillis(), TOKEN + token.name()));
     }
 
     /** A program acts as the user who registered its process. What it makes of its token ends soon after it. */
@@ -131,11 +132,13 @@ final class Authenticator {
     }
 
     private Optional<Access.Token> token(String shown) {
-        return rights.remembered(shown)
-                .or(() -> TokenSecret.parse(shown)
-                        .flatMap(secret ->
-                                rights.token(shown, secret.id(), token -> secret.matches(token.hash(), cluster))))
-                .filter(token -> !token.isOver(epochMillis.getAsLong()));
+        Optional<Access.Token> found = rights.remembered(shown);
+        if (found.isEmpty()) {
+            found = TokenSecret.parse(shown)
+                    .flatMap(
+                            secret -> rights.token(shown, secret.id(), token -> secret.matches(token.hash(), cluster)));
+        }
+        return found.isPresent() && found.get().isOver(epochMillis.getAsLong()) ? Optional.empty() : found;
     }
 
     private Proof whilePasswordIsSame(String user, long endsAtMillis) {

@@ -45,7 +45,11 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
             tell(trail, result);
             answered.accept(result);
         };
-        refusal.ifPresentOrElse(told, () -> replica.submit(located, timeout, told));
+        if (refusal.isPresent()) {
+            told.accept(refusal.get());
+        } else {
+            replica.submit(located, timeout, told);
+        }
     }
 
     private static void tell(Trail trail, Result result) {

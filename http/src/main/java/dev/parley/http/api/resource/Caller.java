@@ -189,10 +189,11 @@ public final class Caller {
             return;
         }
         trail.about(need);
-        judge.missing(user, need, true).ifPresent(missing -> {
+        Optional<Permission> missing = judge.missing(user, need, true);
+        if (missing.isPresent()) {
             trail.refused();
-            throw refusal(missing);
-        });
+            throw refusal(missing.get());
+        }
         needs.addIfAbsent(need);
     }
 
