@@ -25,28 +25,20 @@ public final class JvmSettings {
     /** Ten of the largest batches. */
     private static final long SNAPSHOT_LIMIT_KB_MIN = 1_024;
 
-    /** Without these, acknowledged writes can be lost; a -D on the command line does not change them. */
+    /**
+     * Without these, acknowledged writes can be lost; a -D on the command line does not change them. {@link DurableSnapLog} pads the logs
+     * itself, and must know when a new one begins. A member that once copied a snapshot has a gap in its logs, so no follower gets them.
+     */
     private static final Map<String, String> SAFETY = Map.of(
-            "jute.maxbuffer",
-            Integer.toString(PACKET_BYTES_MAX),
-            "zookeeper.db.autocreate",
-            "false",
-            "zookeeper.snapshot.trust.empty",
-            "false",
-            "zookeeper.forceSync",
-            "yes",
-            // DurableSnapLog pads the logs itself, and must know when a new one begins.
-            "zookeeper.preAllocSize",
-            "0",
-            "zookeeper.txnLogSizeLimitInKb",
-            "-1",
-            // A member that once copied a snapshot has a gap in its logs, so it must not teach a follower from them.
-            "zookeeper.snapshotSizeFactor",
-            "-1",
-            "zookeeper.admin.enableServer",
-            "false",
-            "zookeeper.4lw.commands.whitelist",
-            "");
+            "jute.maxbuffer", Integer.toString(PACKET_BYTES_MAX),
+            "zookeeper.db.autocreate", "false",
+            "zookeeper.snapshot.trust.empty", "false",
+            "zookeeper.forceSync", "yes",
+            "zookeeper.preAllocSize", "0",
+            "zookeeper.txnLogSizeLimitInKb", "-1",
+            "zookeeper.snapshotSizeFactor", "-1",
+            "zookeeper.admin.enableServer", "false",
+            "zookeeper.4lw.commands.whitelist", "");
 
     /** What keeps heap, disk and start small. A -D on the command line wins. */
     private static final Map<String, String> TUNING = Map.ofEntries(
