@@ -32,7 +32,8 @@ final class Stores {
         KeyStore store = empty();
         store.setKeyEntry(
                 "self", credentials.key(), NO_PASSWORD, credentials.chain().toArray(X509Certificate[]::new));
-        KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
+        // That of PKIX would decrypt the key from the store for each handshake, which takes 3 ms.
+        KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
         factory.init(store, NO_PASSWORD);
         return first(factory.getKeyManagers(), X509ExtendedKeyManager.class);
     }
