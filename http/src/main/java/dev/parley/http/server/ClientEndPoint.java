@@ -135,11 +135,18 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         readsToSkip = isOutputShutdown() || isInputShutdown() ? 0 : 2;
     }
 
-    /** When this finds nothing, Jetty has the selector watch for something. */
+    /** Whether the next read is one of those, and is to find nothing. Then Jetty has the selector watch for something. */
+    boolean skipsRead() {
+        if (readsToSkip == 0) {
+            return false;
+        }
+        readsToSkip--;
+        return true;
+    }
+
     @Override
     public int fill(ByteBuffer buffer) throws IOException {
-        if (readsToSkip > 0) {
-            readsToSkip--;
+        if (skipsRead()) {
             return 0;
         }
         int filled = super.fill(buffer);

@@ -37,7 +37,7 @@ final class PortProtocols {
         context.setSslContext(tls.serverContext());
         // Browsers and tools have none, and their users show who they are in other ways.
         context.setWantClientAuth(true);
-        var factory = new SslConnectionFactory(context, ALPN);
+        var factory = new TlsConnections(context, ALPN);
         // It would refuse a Host that the certificate does not name.
         factory.setEnsureSecureRequestCustomizer(false);
         return factory;

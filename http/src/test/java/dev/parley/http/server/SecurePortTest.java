@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +18,7 @@ import dev.parley.http.cli.bench.BenchPlan;
 import dev.parley.http.cli.bench.BenchReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -120,6 +122,28 @@ final class SecurePortTest {
             BenchReport report = Bench.run(plan, 1, System::nanoTime);
             assertEquals(Map.of(), report.failures());
             assertTrue(report.operations() >= plan.keys());
+        }
+    }
+
+    /** The node does not read right after an answer, so it must find the records that came with an earlier one. */
+    @Test
+    void requestsThatAreSentBeforeTheirTurnAreAnswered() throws Exception {
+        try (TestServer server = start(TlsMode.REQUIRE);
+                Socket socket = client().getSocketFactory().createSocket("127.0.0.1", server.port())) {
+            socket.setSoTimeout(20_000);
+            int count = 100;
+            for (int i = 0; i < count; i++) {
+                String put = "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\nx";
+                socket.getOutputStream().write(put.getBytes(US_ASCII));
+            }
+            for (int version = 1; version <= count; version++) {
+                assertEquals(
+                        version,
+                        HttpReply.read(socket.getInputStream(), false)
+                                .json()
+                                .path("version")
+                                .asInt());
+            }
         }
     }
 
