@@ -185,7 +185,7 @@ public final class Routes {
                 new ConfigSchemaResource(replica, configChecker, nanos),
                 new InternalResource(node.internal()),
                 new SnapshotResource(node.internal()),
-                new LinkResource(node.internal(), gossip.mesh()),
+                new LinkResource(node.internal(), gossip.mesh(), access::presumeEnforced),
                 new GroupResource(gossip.groups(), replica, nanos, stopping),
                 new ChannelResource(gossip.channels(), nanos, stopping),
                 new ChatResource(new ChatService(gossip.chat(), gossip.groups(), nanos, stopping)),

@@ -9,6 +9,7 @@ import dev.parley.coordination.gossip.group.Groups;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.zookeeper.log.ReadIndexService;
+import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -42,11 +43,12 @@ final class GossipParts implements AutoCloseable {
             ClusterAccess cluster,
             PeerIdentity self,
             Path directory,
+            EnforcementMark mark,
             Replica replica,
             NodeReports reports,
             LoopSupervisor parts,
             NodeEnvironment ambient) {
-        var transport = new PeerTransport(cluster.secret(), cluster.peers());
+        var transport = new PeerTransport(cluster.secret(), cluster.peers(), mark::isSet);
         var random = new SplittableRandom(self.incarnation().getLeastSignificantBits());
         var mesh = new Mesh(MeshConfig.of(cluster.id(), self, ambient.nanos(), random), transport);
         var groups = Groups.open(mesh, ambient.nanos(), ambient.epochMillis(), parts.part("groups"));

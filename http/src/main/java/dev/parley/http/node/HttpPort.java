@@ -1,6 +1,7 @@
 package dev.parley.http.node;
 
 import dev.parley.http.api.NodeServices;
+import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.node.config.NodeConfig;
@@ -26,7 +27,8 @@ record HttpPort(NodeConfig config, String version) {
     }
 
     /** @throws StartFailure when another program has the port */
-    ParleyHttp listen(String node, ClusterAccess cluster, NodeServices services, AuditWriter audit) {
+    ParleyHttp listen(
+            String node, ClusterAccess cluster, NodeServices services, AuditWriter audit, EnforcementMark mark) {
         var http = new HttpConfig(
                         config.http().address(),
                         config.http().port(),
@@ -40,7 +42,7 @@ record HttpPort(NodeConfig config, String version) {
                 .withHosts(hosts())
                 .withTls(cluster.tls());
         try {
-            return ParleyHttp.listen(http, services, audit);
+            return ParleyHttp.listen(http, services, audit, mark);
         } catch (AddressUnavailable unavailable) {
             boolean isMain = unavailable.port() == config.http().port();
             String flag = isMain ? "--port" : "--etcd.port";

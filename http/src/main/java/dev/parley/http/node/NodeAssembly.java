@@ -18,6 +18,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.ZooKeeperTls;
 import dev.parley.http.api.NodeServices;
+import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.cluster.SnapshotOffers;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.audit.AuditRoots;
@@ -149,8 +150,9 @@ final class NodeAssembly {
         state.exposed(exposure::isThere);
         Thread.ofVirtual().name("exposure").start(() -> exposure.remind(stop));
         Thread.ofVirtual().name("permissions").start(() -> directory.keepPrivate(stop));
-        var gossip = opened.own(
-                GossipParts.open(cluster, self, directory.gossip(), replica, board.reports(), loops, environment));
+        EnforcementMark mark = identity.enforcement();
+        var gossip = opened.own(GossipParts.open(
+                cluster, self, directory.gossip(), mark, replica, board.reports(), loops, environment));
         state.suspected(gossip.mesh()::suspected);
         AuditWriter audit = opened.own(AuditWriter.open(
                 directory.audit(),
@@ -177,7 +179,7 @@ final class NodeAssembly {
                 environment));
 
         // Both take their time, and neither needs the other to begin.
-        run("listen", http, () -> listen(self, cluster, state, gossip, board, processes, audit));
+        run("listen", http, () -> listen(self, cluster, state, gossip, board, processes, audit, mark));
         try {
             join(self, cluster, directory, state, board, gossip);
         } catch (RuntimeException failure) {
@@ -368,7 +370,8 @@ final class NodeAssembly {
             GossipParts gossip,
             StatusBoard board,
             ProcessParts processes,
-            AuditWriter audit) {
+            AuditWriter audit,
+            EnforcementMark mark) {
         var internal = new InternalApi(
                 self,
                 cluster.secret(),
@@ -383,7 +386,7 @@ final class NodeAssembly {
                 environment.secrets());
         var services =
                 new NodeServices(replica, state, internal, gossip.forRequests(), storeFiles, board, processes, clocks);
-        return opened.own(port.listen(self.node(), cluster, services, audit));
+        return opened.own(port.listen(self.node(), cluster, services, audit, mark));
     }
 
     /** The failure itself, not wrapped. */

@@ -1,5 +1,6 @@
 package dev.parley.http.node;
 
+import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
@@ -65,6 +66,11 @@ public final class NodeIdentity {
     /** The configured secret, or one made up here at the first start. */
     String secret(Optional<String> configured, RandomGenerator random) {
         return configured.or(() -> read("secret")).orElseGet(() -> write("secret", randomHex(random, SECRET_BYTES)));
+    }
+
+    /** Call it once for each start. */
+    EnforcementMark enforcement() {
+        return new EnforcementFile(directory.resolve("enforces-rights"));
     }
 
     /** The cluster of an earlier start. */

@@ -6,6 +6,7 @@ import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.coordination.gossip.Transport;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.LinkResource;
 import dev.parley.store.data.Malformed;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /** Links to other nodes as WebSockets below {@code /internal}: they need no port of their own. Any thread. */
 final class PeerTransport implements Transport, AutoCloseable {
@@ -27,8 +29,10 @@ final class PeerTransport implements Transport, AutoCloseable {
     private final String secret;
     private final PeerHttp peers;
     private final OnDemandClient client;
+    private final BooleanSupplier enforcesRights;
 
-    PeerTransport(String secret, PeerHttp peers) {
+    PeerTransport(String secret, PeerHttp peers, BooleanSupplier enforcesRights) {
+        this.enforcesRights = enforcesRights;
         this.secret = InternalAnswers.headerOf(secret);
         this.peers = peers;
         this.client = new OnDemandClient(CONNECT_WITHIN, peers);
@@ -41,6 +45,7 @@ final class PeerTransport implements Transport, AutoCloseable {
             connecting = client.get()
                     .newWebSocketBuilder()
                     .header(InternalAnswers.SECRET_HEADER, secret)
+                    .header(LinkResource.ENFORCES_HEADER, Boolean.toString(enforcesRights.getAsBoolean()))
                     .connectTimeout(CONNECT_WITHIN)
                     .buildAsync(
                             URI.create(socketUrl(peers.url(peer.url())) + PATH + lane.text()), new Reader(receiver));

@@ -5,6 +5,7 @@ import dev.parley.http.api.Router;
 import dev.parley.http.api.Routes;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
+import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.HttpConfig;
@@ -83,16 +84,16 @@ public final class ParleyHttp implements AutoCloseable {
      * @throws AddressUnavailable when the port is taken or may not be opened
      */
     public static ParleyHttp listen(HttpConfig config, NodeServices node) {
-        return listen(config, node, AuditLog.NONE);
+        return listen(config, node, AuditLog.NONE, EnforcementMark.inMemory());
     }
 
     /** As {@link #listen(HttpConfig, NodeServices)}. @param audit is told of requests */
-    public static ParleyHttp listen(HttpConfig config, NodeServices node, AuditLog audit) {
+    public static ParleyHttp listen(HttpConfig config, NodeServices node, AuditLog audit, EnforcementMark mark) {
         AtomicBoolean stopping = new AtomicBoolean();
         WatcherRegistry watches = new WatcherRegistry(stopping::get);
         Meters meters = new Meters(node.replica(), node.facts(), node.board(), watches);
-        AccessControl access =
-                AccessControl.follow(node.replica(), node.environment(), config.cluster(), node.internal(), audit);
+        AccessControl access = AccessControl.follow(
+                node.replica(), node.environment(), config.cluster(), node.internal(), audit, mark);
         meters.audit(audit);
         NodeServices forCallers = node.with(new CallersReplica(node.replica(), access));
         Router router = new Router(Routes.all(config, forCallers, watches, meters, access));
@@ -196,7 +197,7 @@ public final class ParleyHttp implements AutoCloseable {
         return pool;
     }
 
-    private static void configure(HttpConfiguration http) {
+    static void configure(HttpConfiguration http) {
         http.setUriCompliance(UriCompliance.UNSAFE);
         // A target that names a host wins over the header Host, RFC 9112 section 3.2.2.
         http.setHttpCompliance(HttpCompliance.RFC9110.with("parley", HttpCompliance.Violation.MISMATCHED_AUTHORITY));

@@ -62,7 +62,7 @@ class PeerLinksTest {
         final List<Integer> sizes = new CopyOnWriteArrayList<>();
 
         LinkedNode(String name, int port, String secret, Path chat) {
-            transport = new PeerTransport(secret, PeerHttp.PLAIN);
+            transport = new PeerTransport(secret, PeerHttp.PLAIN, () -> false);
             mesh = new Mesh(
                     new MeshConfig(
                             "test",

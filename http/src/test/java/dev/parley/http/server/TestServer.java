@@ -16,6 +16,7 @@ import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.Router;
 import dev.parley.http.api.Routes;
 import dev.parley.http.api.access.AccessControl;
+import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.cluster.NodeFacts;
@@ -114,8 +115,13 @@ public final class TestServer implements AutoCloseable {
         SingleNode node = SingleNode.start();
         return new TestServer(
                 Optional.of(node),
-                ParleyHttp.listen(LOCAL, services(node.replica(), System::nanoTime), audit),
+                ParleyHttp.listen(LOCAL, services(node.replica(), System::nanoTime), audit, EnforcementMark.inMemory()),
                 Set.of());
+    }
+
+    /** Before a replica that the caller closes. */
+    public static TestServer start(Replica replica, EnforcementMark mark) {
+        return of(ParleyHttp.listen(LOCAL, services(replica, System::nanoTime), AuditLog.NONE, mark));
     }
 
     /** @param nanos a clock that may run faster than others */
@@ -204,7 +210,8 @@ public final class TestServer implements AutoCloseable {
     }
 
     static AccessControl access(NodeServices node) {
-        return AccessControl.follow(node.replica(), node.environment(), "test", node.internal(), AuditLog.NONE);
+        return AccessControl.follow(
+                node.replica(), node.environment(), "test", node.internal(), AuditLog.NONE, EnforcementMark.inMemory());
     }
 
     private record Recording(CompletableFuture<Answer> answer) implements RequestDispatcher.Sender {

@@ -15,6 +15,7 @@ import dev.parley.http.message.Request;
 import dev.parley.http.message.Ticket;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
+import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Access.Mode;
 import java.util.List;
@@ -61,8 +62,13 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
      * @param secrets knows the secret of the cluster; whoever shows that may do everything
      */
     public static AccessControl follow(
-            Replica replica, Environment environment, String cluster, InternalAnswers secrets, AuditLog audit) {
-        AgreedRights rights = new AgreedRights(replica, environment.nanos());
+            Replica replica,
+            Environment environment,
+            String cluster,
+            InternalAnswers secrets,
+            AuditLog audit,
+            EnforcementMark mark) {
+        AgreedRights rights = new AgreedRights(replica, environment.nanos(), mark);
         AccessControl control = new AccessControl(
                 rights,
                 new Authenticator(rights, environment, cluster, secrets),
@@ -97,6 +103,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return !auditsAlways && rights.are(Mode.OFF);
     }
 
+    /** See {@link AgreedRights#presumeEnforced}. */
+    public void presumeEnforced() {
+        rights.presumeEnforced();
+        endForbidden();
+    }
+
     private void endForbidden() {
         if (enforces()) {
             open.endForbidden();
@@ -105,7 +117,10 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     /** Those who came while nothing was enforced have to come again. */
     private boolean isStillAllowed(Caller caller) {
-        return !enforces() || caller != Caller.ANYBODY && caller.isStillAllowed();
+        return !enforces()
+                || caller != Caller.ANYBODY
+                        && caller.isStillAllowed()
+                        && (rights.areCurrent() || caller.user().equals(Submission.OPERATOR));
     }
 
     // -- who asks ---------------------------------------------------------------------------------------------------
@@ -150,11 +165,15 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         if (rights.are(Mode.OFF)) {
             return anybody(request.address(), basis, trail, proofOf(request, false));
         }
-        boolean isOpen = request.method().equals("OPTIONS") || route.isPresent() && RouteNeeds.isOpen(route.get());
-        boolean shown = request.hasHeader("Authorization");
+        boolean isPreflight = request.method().equals("OPTIONS");
+        boolean isOpen = isPreflight || route.isPresent() && RouteNeeds.isOpen(route.get());
+        if (!isPreflight && (route.isEmpty() || RouteNeeds.dependsOnRights(route.get())) && !isOperator(request)) {
+            requireCurrent(); // first, because a token that this node does not know yet is not a wrong one
+        }
         // Whoever asks whether the node lives must hear that, whatever else they show.
         boolean isHeldBack = route.isEmpty() || !RouteNeeds.isForEverybody(route.get());
         Optional<Proof> proof = proofOf(request, isHeldBack);
+        boolean shown = proof.isPresent() || request.hasHeader("Authorization");
         if (shown && proof.isEmpty()) {
             trail.by(authenticator.claimed(request.headerLines("Authorization").getFirst()));
         }
@@ -164,9 +183,6 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
                     : "This takes a token; send it as Authorization: Bearer.";
             throw Problem.of(ProblemType.UNAUTHENTICATED, "Authorization", detail)
                     .withHeader("WWW-Authenticate", "Bearer");
-        }
-        if (!isOpen) {
-            requireCurrent();
         }
         return isOpen && shown && proof.isEmpty()
                 ? Caller.mistaken(request.address(), this, trail)
@@ -211,15 +227,21 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     /** @throws Problem when this node has not known for too long whether rights have changed */
     private void requireCurrent() {
         if (enforces() && !rights.areCurrent()) {
-            throw Problem.of(ProblemType.NOT_READY, "This node has not heard for an hour whether rights have changed.");
+            throw Problem.of(
+                    ProblemType.NOT_READY,
+                    "This node has not heard since it started, or for an hour, whether rights have changed.");
         }
     }
 
     private Optional<Proof> proofOf(Request request, boolean isHeldBack) {
-        Optional<String> secret = first(request, InternalAnswers.SECRET_HEADER);
-        return secret.isPresent() && secrets.admits(secret)
+        return isOperator(request)
                 ? Optional.of(Proof.OPERATOR)
                 : first(request, "Authorization").flatMap(shown -> proofOf(shown, request.address(), isHeldBack));
+    }
+
+    private boolean isOperator(Request request) {
+        Optional<String> secret = first(request, InternalAnswers.SECRET_HEADER);
+        return secret.isPresent() && secrets.admits(secret);
     }
 
     private static Optional<String> first(Request request, String header) {

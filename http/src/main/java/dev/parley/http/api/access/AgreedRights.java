@@ -1,7 +1,9 @@
 package dev.parley.http.api.access;
 
+import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Rights;
+import dev.parley.store.command.Submission;
 import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -11,6 +13,7 @@ import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Mode;
 import dev.parley.store.view.Locks;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +22,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /** The rights that the cluster agreed on, as this node has applied them. What was looked up is remembered until one changes. Any thread. */
 final class AgreedRights implements AutoCloseable {
@@ -31,14 +33,12 @@ final class AgreedRights implements AutoCloseable {
 
     private static final Executor AGAIN = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
-    private static final int TOKENS_REMEMBERED_MAX = 10_000;
-
     /** Rights as of one moment, with what was looked up since. */
     private record Known(
             Access.State state,
             Map<String, Rights> rights,
             Map<String, String> passwordHashes,
-            Map<String, Access.Token> tokens) {
+            Map<String, Proof> proofs) {
         static Known of(Access.State state) {
             return new Known(state, new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
         }
@@ -46,17 +46,21 @@ final class AgreedRights implements AutoCloseable {
 
     private final Replica replica;
     private final LongSupplier nanos;
+    private final EnforcementMark mark;
     private volatile Optional<Known> known = Optional.empty();
 
     /** Until this node has followed the cluster once, it does not know how old its rights are. */
+    private volatile boolean hasFollowed;
+
+    /** When it was last seen to follow. */
     private volatile long currentNanos;
 
     private volatile boolean closed;
 
-    AgreedRights(Replica replica, LongSupplier nanos) {
+    AgreedRights(Replica replica, LongSupplier nanos, EnforcementMark mark) {
         this.replica = replica;
         this.nanos = nanos;
-        this.currentNanos = nanos.getAsLong() - KNOWN_FOR.toNanos() - 1;
+        this.mark = mark;
     }
 
     /** @param checked runs after each change, and at least once a minute */
@@ -78,8 +82,13 @@ final class AgreedRights implements AutoCloseable {
         }
     }
 
-    /** @return the revision of the rights that count now; empty while there is no state */
-    Optional<Long> refresh() {
+    /**
+     * Reads the newest state. One thread at a time does, or a slow one would bring back rights that were withdrawn.
+     *
+     * @return the revision of the rights that count now; empty while there is no state
+     */
+    synchronized Optional<Long> refresh() {
+        boolean follows = replica.status().ready(); // first, so that it holds for the state that is read
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
             return Optional.empty();
@@ -89,9 +98,27 @@ final class AgreedRights implements AutoCloseable {
             if (known.filter(before -> before.state().equals(state)).isEmpty()) {
                 known = Optional.of(Known.of(state));
             }
-            areCurrent();
+            if (follows) {
+                currentNanos = nanos.getAsLong();
+                hasFollowed = true;
+            }
+            if (hasFollowed || state.mode() == Mode.ENFORCE) {
+                mark.set(state.mode() == Mode.ENFORCE);
+            }
             return Optional.of(view.position().revision());
         }
+    }
+
+    /** Another node says that rights are enforced. That counts until this one has followed the cluster, and knows it itself. */
+    synchronized void presumeEnforced() {
+        refresh();
+        if (!hasFollowed) {
+            mark.set(true);
+        }
+    }
+
+    private boolean arePresumedEnforced() {
+        return !hasFollowed && mark.isSet() && !areCurrent();
     }
 
     private Optional<Known> known() {
@@ -107,31 +134,33 @@ final class AgreedRights implements AutoCloseable {
         return now.isPresent() ? now.get() : this;
     }
 
-    /** {@link Mode#OFF} while this node has no state, because then there is nothing to be had. */
+    /** {@link Mode#OFF} while this node has no state, and has not heard that rights are enforced. */
     Mode mode() {
-        Optional<Known> now = known();
-        return now.isPresent() ? now.get().state().mode() : Mode.OFF;
+        return are(Mode.ENFORCE) ? Mode.ENFORCE : are(Mode.OBSERVE) ? Mode.OBSERVE : Mode.OFF;
     }
 
-    /** Whether this is the mode of the cluster; false while this node has no state. */
+    /** Whether this is the mode of the cluster; false while this node knows nothing of it. */
     boolean are(Mode mode) {
+        if (arePresumedEnforced()) {
+            return mode == Mode.ENFORCE;
+        }
         Optional<Known> now = known();
         return now.isPresent() && now.get().state().mode() == mode;
     }
 
     /** Whether this node knows, or knew within the last hour, what the cluster has agreed on. */
     boolean areCurrent() {
-        long now = nanos.getAsLong();
-        if (replica.status().ready()) {
-            currentNanos = now;
+        boolean follows = replica.status().ready();
+        if (follows && !hasFollowed) {
+            refresh();
         }
-        return now - currentNanos <= KNOWN_FOR.toNanos();
+        return hasFollowed && (follows || nanos.getAsLong() - currentNanos <= KNOWN_FOR.toNanos());
     }
 
     Rights of(String user) {
         Optional<Known> now = known();
         if (now.isEmpty()) {
-            return Rights.NONE;
+            return user.equals(Submission.OPERATOR) ? Rights.ALL : Rights.NONE;
         }
         Rights remembered = now.get().rights().get(user);
         return remembered != null
@@ -157,25 +186,10 @@ final class AgreedRights implements AutoCloseable {
         return hash.orElse("");
     }
 
-    /** What was shown and found right since the rights have changed. */
-    Optional<Access.Token> remembered(String shown) {
+    /** What tokens were found to prove since the rights last changed, by the text that was shown. Take it before looking a token up. */
+    Map<String, Proof> proofs() {
         Optional<Known> now = known();
-        return Optional.ofNullable(now.isPresent() ? now.get().tokens().get(shown) : null);
-    }
-
-    /** @param isRight whether the secret that was shown belongs to the token with this id */
-    Optional<Access.Token> token(String shown, String id, Predicate<Access.Token> isRight) {
-        Optional<Known> now = known();
-        if (now.isEmpty()) {
-            return Optional.empty();
-        }
-        Map<String, Access.Token> remembered = now.get().tokens();
-        Optional<Access.Token> token =
-                look((view, revision) -> Access.token(view, id, revision)).filter(isRight);
-        if (remembered.size() < TOKENS_REMEMBERED_MAX) {
-            token.ifPresent(found -> remembered.put(shown, found));
-        }
-        return token;
+        return now.isPresent() ? now.get().proofs() : new HashMap<>();
     }
 
     boolean isUser(String name) {

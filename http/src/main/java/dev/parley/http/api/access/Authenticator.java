@@ -7,6 +7,7 @@ import dev.parley.store.view.Access;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -25,6 +26,9 @@ final class Authenticator {
         /** Of whoever knows the secret of the cluster. */
         static final Proof OPERATOR = new Proof(Submission.OPERATOR, () -> true, 0, "operator");
     }
+
+    private static final int REMEMBERED_MAX = 10_000;
+    private static final int REMEMBERED_CHARS_MAX = 512;
 
     private static final String TOKEN = "token ";
     private static final String PASSWORD = "password ";
@@ -62,19 +66,48 @@ final class Authenticator {
     }
 
     private Optional<Proof> ofToken(String authorization) {
-        String shown = authorization.regionMatches(true, 0, "Bearer ", 0, 7)
+        Optional<Proof> ofUser = ofUsersToken(authorization);
+        return ofUser.isPresent()
+                ? ofUser
+                : ProcessToken.parse(tokenIn(authorization), secrets::sign).flatMap(this::ofProcess);
+    }
+
+    private static String tokenIn(String authorization) {
+        return authorization.regionMatches(true, 0, "Bearer ", 0, 7)
                 ? authorization.substring(7).strip()
                 : authorization.strip();
-        Optional<LoginToken> login = LoginToken.parse(shown, secrets::sign, rights::passwordHash);
-        if (login.isPresent()) {
-            return login.filter(token -> token.expiresAtMillis() > epochMillis.getAsLong())
-                    .map(token -> whilePasswordIsSame(token.user(), token.expiresAtMillis()));
+    }
+
+    /** What such a token proves changes only with the rights, or when its time is over, so it is hashed once. */
+    private Optional<Proof> ofUsersToken(String authorization) {
+        Map<String, Proof> remembered = rights.proofs();
+        Proof proof = remembered.get(authorization);
+        if (proof == null) {
+            proof = ofLogin(authorization).or(() -> ofStored(authorization)).orElse(null);
+            if (proof != null && authorization.length() <= REMEMBERED_CHARS_MAX) {
+                if (remembered.size() >= REMEMBERED_MAX) {
+                    remembered.clear();
+                }
+                remembered.put(authorization, proof);
+            }
         }
-        Access.Token token = token(shown).orElse(null);
-        return token == null
-                ? ProcessToken.parse(shown, secrets::sign).flatMap(this::ofProcess)
-                : Optional.of(new Proof(
-                        token.user(), () -> token(shown).isPresent(), token.expiresAtMillis(), TOKEN + token.name()));
+        boolean counts = proof != null && (proof.endsAtMillis() == 0 || proof.endsAtMillis() > epochMillis.getAsLong());
+        return Optional.ofNullable(counts ? proof : null);
+    }
+
+    private Optional<Proof> ofLogin(String authorization) {
+        return LoginToken.parse(tokenIn(authorization), secrets::sign, rights::passwordHash)
+                .map(token -> whilePasswordIsSame(token.user(), token.expiresAtMillis()));
+    }
+
+    private Optional<Proof> ofStored(String authorization) {
+        return TokenSecret.parse(tokenIn(authorization))
+                .flatMap(secret -> rights.token(secret.id()).filter(token -> secret.matches(token.hash(), cluster)))
+                .map(token -> new Proof(
+                        token.user(),
+                        () -> ofUsersToken(authorization).isPresent(),
+                        token.expiresAtMillis(),
+                        TOKEN + token.name()));
     }
 
     /** A program acts as the user who registered its process. What it makes of its token ends soon after it. */
@@ -129,16 +162,6 @@ final class Authenticator {
     /** The name, if there is such a user; else empty. */
     String known(String user) {
         return rights.isUser(user) ? user : "";
-    }
-
-    private Optional<Access.Token> token(String shown) {
-        Optional<Access.Token> found = rights.remembered(shown);
-        if (found.isEmpty()) {
-            found = TokenSecret.parse(shown)
-                    .flatMap(
-                            secret -> rights.token(shown, secret.id(), token -> secret.matches(token.hash(), cluster)));
-        }
-        return found.isPresent() && found.get().isOver(epochMillis.getAsLong()) ? Optional.empty() : found;
     }
 
     private Proof whilePasswordIsSame(String user, long endsAtMillis) {

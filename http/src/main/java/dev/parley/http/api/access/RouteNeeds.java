@@ -32,10 +32,14 @@ final class RouteNeeds {
         };
     }
 
+    /** Whether users and their rights decide, for the route or for each of its calls. Nodes prove themselves by the cluster's secret. */
+    static boolean dependsOnRights(Route route) {
+        return !isForEverybody(route) && !route.template().startsWith("/internal/");
+    }
+
     /** Whether anybody may ask, whatever the rights: the route is for everybody, or the request has its own proof. */
     static boolean isOpen(Route route) {
-        return isForEverybody(route)
-                || route.template().startsWith("/internal/")
+        return !dependsOnRights(route)
                 || switch (route.template()) {
                     // Each call of the etcd API asks for its own rights.
                     case "/v3/<path>", "/v3alpha/<path>", "/v3beta/<path>", "/v3/watch" -> true;

@@ -19,13 +19,19 @@ import java.util.List;
 public final class LinkResource implements Resource {
     static final String PATH = "/internal/v1/link";
 
+    /** Whether the node that opens a link enforces rights. A node without data must know that before it is sent the first message of a chat. */
+    public static final String ENFORCES_HEADER = "Parley-Enforces-Rights";
+
     /** Probes come every fraction of a second; a connection without them is half open. */
     private static final Duration IDLE_MAX = Duration.ofSeconds(15);
 
     private final InternalAnswers internal;
     private final Mesh mesh;
+    private final Runnable peerEnforces;
 
-    public LinkResource(InternalAnswers internal, Mesh mesh) {
+    /** @param peerEnforces runs when a node that enforces rights opens a link */
+    public LinkResource(InternalAnswers internal, Mesh mesh, Runnable peerEnforces) {
+        this.peerEnforces = peerEnforces;
         this.internal = internal;
         this.mesh = mesh;
     }
@@ -41,6 +47,9 @@ public final class LinkResource implements Resource {
                 .text("lane")
                 .flatMap(LinkType::named)
                 .orElseThrow(() -> Problem.parameter("lane", "lane must be control or data."));
+        if (request.headerLines(ENFORCES_HEADER).contains("true")) {
+            peerEnforces.run();
+        }
         return Answer.socket(request, new Inbound(lane, mesh));
     }
 

@@ -11,8 +11,6 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,10 +29,10 @@ public final class Trail {
     private final AuditLog log;
     private final LongSupplier epochMillis;
     private final From from;
-    private final AtomicBoolean ended = new AtomicBoolean();
 
     // Guarded by this.
     private final List<Need> needs = new ArrayList<>(2);
+    private boolean hasEnded;
     private boolean isCut;
     private String route;
     private boolean isServed;
@@ -119,13 +117,11 @@ public final class Trail {
 
     /** As {@link #answered(int)}, with the revision that the answer names. */
     public boolean answered(Answer answer) {
-        if (this == NONE) {
+        if (this == NONE || !endsKept(answer.status())) {
             return true;
         }
-        if (isKept(answer.status())) {
-            answer.header(Answer.REVISION).flatMap(Numbers::parse).ifPresent(this::reached);
-        }
-        return answered(answer.status());
+        answer.header(Answer.REVISION).flatMap(Numbers::parse).ifPresent(this::reached);
+        return log.add(entry(answer.status()));
     }
 
     /**
@@ -134,29 +130,30 @@ public final class Trail {
      * @return false when it must not be sent, because it is not written down
      */
     public boolean answered(int status) {
-        return this == NONE
-                || !ended.compareAndSet(false, true)
-                || entry(status).map(log::add).orElse(true);
+        return this == NONE || !endsKept(status) || log.add(entry(status));
     }
 
-    private synchronized boolean isKept(int status) {
+    /** Ends the request. @return whether this is its first end, and is to be written down */
+    private synchronized boolean endsKept(int status) {
+        if (hasEnded) {
+            return false;
+        }
+        hasEnded = true;
         return refused || status == 401 || status == 403 || (isServed ? isCovered : log.covers(route, false));
     }
 
-    private synchronized Optional<AuditEntry.Answered> entry(int status) {
-        return isKept(status)
-                ? Optional.of(new AuditEntry.Answered(
-                        epochMillis.getAsLong(),
-                        user,
-                        from.address(),
-                        from.method(),
-                        route,
-                        objects(),
-                        isCut,
-                        status,
-                        revision,
-                        from.requestId()))
-                : Optional.empty();
+    private synchronized AuditEntry.Answered entry(int status) {
+        return new AuditEntry.Answered(
+                epochMillis.getAsLong(),
+                user,
+                from.address(),
+                from.method(),
+                route,
+                objects(),
+                isCut,
+                status,
+                revision,
+                from.requestId());
     }
 
     /** What is known by name says more than that there is something. */

@@ -12,12 +12,15 @@ import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.storage.StateStore.Room;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -171,15 +174,50 @@ final class EnforcedRightsTest {
             passed.addAndGet(Duration.ofMinutes(59).toNanos());
             assertEquals(200, cutOff.get(messages, ann).status());
             assertEquals(401, cutOff.get(messages).status());
+            String range = "{\"key\":\"YQ==\",\"serializable\":true}";
+            assertEquals(200, cutOff.post("/v3/kv/range", range, ann).status());
             passed.addAndGet(Duration.ofMinutes(1).toNanos());
             HttpReply refused = cutOff.get(messages, ann);
             assertEquals(503, refused.status());
             assertTrue(refused.body().contains("for an hour"), refused::body);
+            assertEquals(503, cutOff.post("/v3/kv/range", range, ann).status());
             assertEquals(200, cutOff.get("/livez", ann).status());
             cutOff.node().reconnect();
             cutOff.node().awaitReady(Duration.ofSeconds(10));
             assertEquals(200, cutOff.get(messages, ann).status());
         }
+    }
+
+    /** As from a proxy. A node remembers the last token of a connection, and what tokens have proved. */
+    @Test
+    void eachRequestOfAConnectionIsJudgedByWhatItShows() throws IOException {
+        JsonNode made =
+                server.post("/v1/access/tokens", "{\"user\":\"ann\"}", root).json();
+        String ann = "Authorization: Bearer " + made.path("token").asText();
+        try (Socket connection = server.connect()) {
+            List<Integer> statuses = new ArrayList<>();
+            for (String shown : List.of(ann, ann, orders, orders, ann, "Accept: */*", ann + "0", ann)) {
+                statuses.add(status(connection, shown));
+            }
+            server.delete("/v1/access/tokens/" + made.path("id").asText(), root);
+            statuses.add(status(connection, ann));
+            assertEquals(List.of(404, 404, 403, 403, 404, 401, 401, 404, 401), statuses);
+        }
+    }
+
+    private static int status(Socket connection, String header) throws IOException {
+        String request = "GET /v1/kv/none HTTP/1.1\r\nHost: localhost\r\n" + header + "\r\n\r\n";
+        connection.getOutputStream().write(request.getBytes(UTF_8));
+        return HttpReply.read(connection.getInputStream(), false).status();
+    }
+
+    @Test
+    void aTokenThatWasUsedEndsWhenItsTimeIsOver() {
+        JsonNode made =
+                server.post("/v1/access/tokens", "{\"ttl\":\"3s\"}", orders).json();
+        String token = "Authorization: Bearer " + made.path("token").asText();
+        assertEquals(404, server.get("/v1/kv/orders/none", token).status());
+        await().until(() -> server.get("/v1/kv/orders/none", token).status() == 401);
     }
 
     @Test

@@ -1,0 +1,182 @@
+package dev.parley.http.node;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.gossip.LinkType;
+import dev.parley.coordination.gossip.PeerAddress;
+import dev.parley.coordination.gossip.Transport;
+import dev.parley.coordination.tls.PeerHttp;
+import dev.parley.http.TestPorts;
+import dev.parley.http.api.access.EnforcementMark;
+import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.node.config.ConfigSources;
+import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.Setting;
+import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.server.TestServer;
+import dev.parley.store.replica.SingleNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that has not followed the cluster since its start gives nobody what rights protect. */
+final class StartingNodeTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String CHAT = "/v1/chat/rooms/board/messages";
+
+    /** What needs no agreement. */
+    private static final List<String> REQUESTS = List.of(
+            "GET " + CHAT,
+            "POST /v1/channels/orders/messages {\"data\":1}",
+            "GET /v1/groups/workers",
+            "GET /v1/status",
+            "GET /v1/kv/a?consistency=stale",
+            "POST /v3/kv/range {\"key\":\"YQ==\",\"serializable\":true}");
+
+    @TempDir
+    Path directory;
+
+    private final int port = TestPorts.free(2);
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    @AfterEach
+    void close() {
+        client.close();
+    }
+
+    private Node start(boolean withZooKeeper) {
+        var sources = new ConfigSources()
+                .flag(Setting.DATA_DIRECTORY.key(), directory.toString())
+                .flag(Setting.HTTP_PORT.key(), Integer.toString(port));
+        if (!withZooKeeper) {
+            sources.flag(Setting.ZOOKEEPER_CONNECT.key(), "127.0.0.1:" + (port + 1));
+        }
+        return Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
+    }
+
+    /** @param request a method, a path and perhaps a body */
+    private HttpResponse<String> send(String request, String... header) throws IOException, InterruptedException {
+        String[] parts = request.split(" ", 3);
+        var sent = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + parts[1]))
+                .method(parts[0], parts.length < 3 ? BodyPublishers.noBody() : BodyPublishers.ofString(parts[2]));
+        return client.send((header.length == 0 ? sent : sent.headers(header)).build(), BodyHandlers.ofString());
+    }
+
+    private void assertAllRefused(String... header) throws IOException, InterruptedException {
+        Map<String, Integer> served = new TreeMap<>();
+        for (String request : REQUESTS) {
+            served.put(request, send(request, header).statusCode());
+        }
+        served.values().removeIf(status -> status == 503);
+        assertEquals(Map.of(), served);
+    }
+
+    @Test
+    @Tag("processes")
+    void aNodeKnowsFromItsLastRunWhetherRightsAreEnforced() throws Exception {
+        String[] ann;
+        try (Node node = start(true)) {
+            assertTrue(node.awaitReady(PATIENCE));
+            send("PUT /v1/kv/a secret");
+            await().atMost(PATIENCE)
+                    .until(() -> send("PUT /v1/access/users/ann {\"roles\":[\"root\"]}")
+                                    .statusCode()
+                            == 201);
+            String made = send("POST /v1/access/tokens {\"user\":\"ann\"}").body();
+            ann = new String[] {
+                "Authorization",
+                "Bearer " + new ObjectMapper().readTree(made).path("token").asText()
+            };
+            assertEquals(204, send("PUT /v1/access {\"mode\":\"enforce\"}").statusCode());
+        }
+        try (Node node = start(false)) {
+            assertAllRefused();
+            assertAllRefused(ann);
+            String[] operator = {
+                InternalAnswers.SECRET_HEADER,
+                Files.readString(directory.resolve("identity/secret")).strip()
+            };
+            assertEquals(200, send("GET /v1/status", operator).statusCode());
+            assertEquals(200, send("GET /livez").statusCode());
+            assertFalse(node.awaitReady(Duration.ZERO));
+        }
+        try (Node node = start(true)) {
+            assertTrue(node.awaitReady(PATIENCE));
+            assertEquals(401, send("GET " + CHAT).statusCode());
+            assertEquals(204, send("PUT /v1/access {\"mode\":\"off\"}", ann).statusCode());
+        }
+        try (Node node = start(false)) {
+            assertEquals(200, send("GET " + CHAT).statusCode(), node::missing);
+        }
+    }
+
+    /** As after a crash: the tables are from before rights were enforced. */
+    @Test
+    void aStateThatMayBeOldDoesNotTurnRightsOff() {
+        EnforcementMark mark = EnforcementMark.inMemory();
+        mark.set(true);
+        try (SingleNode node = SingleNode.start()) {
+            node.disconnect();
+            node.awaitNotReady(PATIENCE);
+            try (TestServer server = TestServer.start(node.replica(), mark)) {
+                assertEquals(503, server.get(CHAT).status());
+
+                node.reconnect();
+                node.awaitReady(PATIENCE);
+                assertEquals(200, server.get(CHAT).status());
+                assertFalse(mark.isSet());
+            }
+        }
+    }
+
+    @Test
+    void aNodeWithoutDataHearsOfRightsBeforeOthersSendItAnything() {
+        try (TestServer server =
+                TestServer.start(new SwitchableReplica(System::nanoTime), EnforcementMark.inMemory())) {
+            link(server, false);
+            assertEquals(200, server.get(CHAT).status());
+            link(server, true);
+            assertEquals(503, server.get(CHAT).status());
+        }
+    }
+
+    @Test
+    void aNodeThatFollowsTheClusterDoesNotBelieveOthers() {
+        try (TestServer server = TestServer.start()) {
+            link(server, true);
+            assertEquals(200, server.get(CHAT).status());
+        }
+    }
+
+    private static void link(TestServer server, boolean enforces) {
+        var ignoring = new Transport.Receiver() {
+            @Override
+            public void received(byte[] message) {}
+
+            @Override
+            public void closed() {}
+        };
+        try (var peer = new PeerTransport("the-secret", PeerHttp.PLAIN, () -> enforces)) {
+            peer.connect(new PeerAddress("n1", "http://127.0.0.1:" + server.port()), LinkType.DATA, ignoring)
+                    .close();
+        }
+    }
+}
