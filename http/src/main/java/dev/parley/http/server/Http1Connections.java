@@ -3,8 +3,10 @@ package dev.parley.http.server;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpParser;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
@@ -38,6 +40,13 @@ final class Http1Connections extends HttpConnectionFactory {
 
         Http1Connection(HttpConfiguration config, Connector connector, EndPoint client) {
             super(config, connector, client);
+        }
+
+        @Override
+        protected HttpParser newHttpParser(HttpCompliance compliance) {
+            var handler =
+                    (HttpParser.RequestHandler) super.newHttpParser(compliance).getHandler();
+            return new RequestParser(handler, getHttpConfiguration());
         }
 
         /** When an answer is sent, the thread that sent it looks for the next request, which never waits. */
@@ -84,6 +93,7 @@ final class Http1Connections extends HttpConnectionFactory {
                  */
                 @Override
                 public void parsedHeader(HttpField field) {
+                    ((RequestParser) getParser()).note(field);
                     if (version != HttpVersion.HTTP_1_0 || field.getHeader() != HttpHeader.EXPECT) {
                         super.parsedHeader(field);
                     }
