@@ -102,7 +102,7 @@ final class CallNeeds {
     private static List<Need> of(String rpc, Message message) {
         return switch (message) {
             case RangeRequest range -> List.of(read(range.getKey(), range.getRangeEnd()));
-            case TxnRequest transaction -> CommandNeeds.ofTransaction(KeyRequests.transaction(transaction));
+            case TxnRequest transaction -> CommandNeeds.ofKeys(KeyRequests.transaction(transaction));
             case WatchRequest watch
             when watch.hasCreateRequest() ->
                 List.of(read(

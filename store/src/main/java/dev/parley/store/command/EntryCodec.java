@@ -24,7 +24,7 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>Level 2 knows the correlation, level 3 what the etcd API needs, level 4 users and their rights, level 5 quotas, roll-outs and where a change of
- * rights comes from. An entry
+ * rights comes from. Level 6 has no new entries, but refuses more, see {@link dev.parley.store.view.Access#guardsWhatOthersHave}. An entry
  * is of the lowest level that has all that is in it, see {@link
  * Command#sinceLevel}. Whoever writes must leave out what the agreed level does not know, see {@link #fit}.
  *
@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 5;
+    public static final int FORMAT_LEVEL = 6;
 
     public static final int LOWEST_LEVEL = 1;
 

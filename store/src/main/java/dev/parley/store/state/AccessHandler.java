@@ -50,6 +50,41 @@ final class AccessHandler {
     }
 
     static Outcome decide(BatchContext run, Submission submission, AccessCommand command, Precondition precondition) {
+        return takingAway(run, submission, command).orElseGet(() -> change(run, submission, command, precondition));
+    }
+
+    /** Nobody changes a user, a role or a token that has more rights than they have. */
+    private static Optional<Outcome> takingAway(BatchContext run, Submission submission, AccessCommand command) {
+        if (!Access.guardsWhatOthersHave(run.map())) {
+            return Optional.empty();
+        }
+        List<String> roles =
+                switch (command) {
+                    case AccessCommand.PutRole put -> List.of(put.name());
+                    case AccessCommand.DeleteRole delete -> List.of(delete.name());
+                    case AccessCommand.PutUser put -> rolesOfUser(run, put.name());
+                    case AccessCommand.DeleteUser delete -> rolesOfUser(run, delete.name());
+                    case AccessCommand.PutToken put -> rolesOfToken(run, put.id());
+                    case AccessCommand.DeleteToken delete -> rolesOfToken(run, delete.id());
+                    case AccessCommand.SetMode set -> List.of();
+                };
+        return lacking(run, submission, roles);
+    }
+
+    private static List<String> rolesOfUser(BatchContext run, String name) {
+        return Access.user(run.map(), name, run.revision())
+                .map(Access.User::roles)
+                .orElse(List.of());
+    }
+
+    private static List<String> rolesOfToken(BatchContext run, String id) {
+        return Access.token(run.map(), id, run.revision())
+                .map(token -> rolesOfUser(run, token.user()))
+                .orElse(List.of());
+    }
+
+    private static Outcome change(
+            BatchContext run, Submission submission, AccessCommand command, Precondition precondition) {
         return switch (command) {
             case AccessCommand.PutRole put ->
                 refusalOf(put)
@@ -104,16 +139,7 @@ final class AccessHandler {
                 return Optional.of(new Outcome.AccessUnknown("role", role));
             }
         }
-        if (run.access().mode() == Mode.ENFORCE
-                && put.roles().contains(Access.ROOT)
-                && !run.rightsOf(submission.user()).isUnlimited()) {
-            return Optional.of(new Outcome.Denied("have the role root"));
-        }
-        List<Permission> handedOn = put.roles().stream()
-                .flatMap(role -> Access.role(run.map(), role, run.revision()).stream())
-                .flatMap(role -> role.permissions().all().stream())
-                .toList();
-        return handingOn(run, submission, handedOn)
+        return lacking(run, submission, put.roles())
                 .or(() -> put.roles().contains(Access.ROOT) ? Optional.empty() : keepsAdministrator(run, put.name()));
     }
 
@@ -134,18 +160,21 @@ final class AccessHandler {
             return Optional.of(new Outcome.AccessUnknown("user", put.user()));
         }
         boolean own = submission.user().equals(put.user());
-        if (own || run.access().mode() != Mode.ENFORCE) {
-            return Optional.empty();
-        }
-        if (user.get().roles().contains(Access.ROOT)
+        return own ? Optional.empty() : lacking(run, submission, user.get().roles());
+    }
+
+    /** The refusal when roles allow something that the user who asks may not do. */
+    private static Optional<Outcome> lacking(BatchContext run, Submission submission, List<String> roles) {
+        if (run.access().mode() == Mode.ENFORCE
+                && roles.contains(Access.ROOT)
                 && !run.rightsOf(submission.user()).isUnlimited()) {
             return Optional.of(new Outcome.Denied("have the role root"));
         }
-        List<Permission> gained = user.get().roles().stream()
+        List<Permission> allowed = roles.stream()
                 .flatMap(role -> Access.role(run.map(), role, run.revision()).stream())
                 .flatMap(role -> role.permissions().all().stream())
                 .toList();
-        return handingOn(run, submission, gained);
+        return handingOn(run, submission, allowed);
     }
 
     /** Nobody gives others more rights than they have. */

@@ -31,6 +31,7 @@ public final class Access {
     public static final String ROOT = "root";
 
     private static final int OWNERS_SINCE_LEVEL = 5;
+    private static final int GUARDS_SINCE_LEVEL = 6;
 
     private Access() {}
 
@@ -180,6 +181,18 @@ public final class Access {
     /** The user who made a lease, while rights are observed or enforced; empty when nobody has said who it was. */
     public static Optional<String> ownerOfLease(MapView view, long lease) {
         return view.cell(SystemKeys.leaseOwner(lease)).map(Bytes::utf8);
+    }
+
+    public static boolean ownsLease(MapView view, String user, long lease) {
+        return ownerOfLease(view, lease).filter(user::equals).isPresent();
+    }
+
+    /**
+     * Whether all nodes refuse to end the locks of others with a lease, to tie keys to the leases of others, and to change users, roles and
+     * tokens with more rights than the caller's. Before all do, none does, because states would differ.
+     */
+    public static boolean guardsWhatOthersHave(MapView view) {
+        return ClusterState.formatLevel(view) >= GUARDS_SINCE_LEVEL;
     }
 
     /** Whether all nodes write down whose processes, hooks and members of groups are. */

@@ -40,16 +40,16 @@ import java.util.stream.Stream;
 public record CommandNeeds(MapView view, long revision, String user) {
     public List<Need> of(ClientCommand command) {
         return switch (command) {
-            case Command.Put put -> List.of(write(KeyRange.single(put.key())));
+            case Command.Put put -> withLeases(List.of(write(KeyRange.single(put.key()))), leasesOf(put));
             case Command.Delete delete -> List.of(write(KeyRange.single(delete.key())));
             case Command.DeleteRange delete -> List.of(write(delete.range()));
-            case Command.Transaction transaction -> of(transaction);
-            case EtcdTransaction transaction -> ofTransaction(transaction);
+            case Command.Transaction transaction -> withLeases(ofKeys(transaction), leasesOf(transaction));
+            case EtcdTransaction transaction -> withLeases(ofKeys(transaction), leasesOf(transaction));
             case EtcdGrantLease grant -> List.of(new Need.Somewhere(Verb.WRITE, AccessKind.KEY));
             case EtcdFirstRevision first -> List.of();
             case LeaseCommand.GrantLease grant -> List.of(new Need.Somewhere(Verb.WRITE, AccessKind.KEY));
-            case LeaseCommand.KeepLeaseAlive keep -> ofLease(keep.lease());
-            case LeaseCommand.RevokeLease revoke -> ofEnd(revoke.lease());
+            case LeaseCommand.KeepLeaseAlive keep -> leases().toKeepAlive(keep.lease());
+            case LeaseCommand.RevokeLease revoke -> leases().toEnd(revoke.lease());
             case Command.Compact compact -> List.of(Need.ofCluster(Verb.WRITE));
             case Command.Restore restore -> List.of(write(restore.range()));
             case LedgerCommand.AppendEntry append -> List.of(Need.of(Verb.WRITE, AccessKind.LEDGER, append.ledger()));
@@ -94,7 +94,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
         return Need.of(Verb.READ, AccessKind.KEY, keys);
     }
 
-    private static List<Need> of(Command.Transaction transaction) {
+    private static List<Need> ofKeys(Command.Transaction transaction) {
         List<Need> needs = new ArrayList<>();
         transaction.comparisons().forEach(compared -> needs.add(read(KeyRange.single(compared.key()))));
         for (List<Command.Operation> branch : List.of(transaction.success(), transaction.failure())) {
@@ -111,7 +111,8 @@ public record CommandNeeds(MapView view, long revision, String user) {
         return needs;
     }
 
-    public static List<Need> ofTransaction(EtcdTransaction transaction) {
+    /** All that a transaction takes but for the leases that it names, which depend on the state. */
+    public static List<Need> ofKeys(EtcdTransaction transaction) {
         List<Need> needs = new ArrayList<>();
         transaction.comparisons().forEach(compared -> needs.add(read(compared.range())));
         for (List<EtcdTransaction.Request> branch : List.of(transaction.success(), transaction.failure())) {
@@ -121,7 +122,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
                     case EtcdTransaction.Request.DeleteRange delete -> add(needs, delete.range(), delete.previous());
                     case EtcdTransaction.Request.Range range ->
                         needs.add(read(range.read().range()));
-                    case EtcdTransaction.Request.Nested nested -> needs.addAll(ofTransaction(nested.transaction()));
+                    case EtcdTransaction.Request.Nested nested -> needs.addAll(ofKeys(nested.transaction()));
                 }
             }
         }
@@ -136,46 +137,56 @@ public record CommandNeeds(MapView view, long revision, String user) {
         }
     }
 
-    /**
-     * A lease belongs to the user who made it, who may do with it as they like: others who put keys under it have agreed to that. One from the
-     * time without users belongs to everybody who writes keys.
-     */
-    private List<Need> ofLease(long lease) {
-        if (isOwn(lease)) {
-            return List.of();
-        }
-        return isOfAnother(lease)
-                ? List.of(Need.of(Verb.MANAGE, AccessKind.KEY, KeyRange.ALL))
-                : List.of(new Need.Somewhere(Verb.WRITE, AccessKind.KEY));
+    private LeaseNeeds leases() {
+        return new LeaseNeeds(view, revision, user);
     }
 
-    private boolean isOfAnother(long lease) {
-        return Access.ownerOfLease(view, lease)
-                .filter(owner -> !owner.equals(user))
-                .isPresent();
-    }
-
-    private boolean isOwn(long lease) {
-        return !user.isEmpty()
-                && Access.ownerOfLease(view, lease).filter(user::equals).isPresent();
-    }
-
-    private List<Need> ofEnd(long lease) {
-        if (isOwn(lease)) {
-            return List.of();
+    /** @param tied the leases that the command ties keys to */
+    private List<Need> withLeases(List<Need> ofKeys, List<Long> tied) {
+        if (tied.isEmpty()) {
+            return ofKeys;
         }
-        List<Need> needs = new ArrayList<>(ofLease(lease));
-        for (Key key : Leases.keys(view, lease)) {
-            needs.add(write(KeyRange.single(key)));
-        }
+        List<Need> needs = new ArrayList<>(ofKeys);
+        tied.stream().distinct().forEach(lease -> needs.addAll(leases().toTieKeyTo(lease)));
         return needs;
+    }
+
+    private static List<Long> leasesOf(Command.Put put) {
+        return leaseOf(put.lease()).map(List::of).orElse(List.of());
+    }
+
+    private static List<Long> leasesOf(Command.Transaction transaction) {
+        List<Long> tied = new ArrayList<>();
+        for (List<Command.Operation> branch : List.of(transaction.success(), transaction.failure())) {
+            for (Command.Operation operation : branch) {
+                if (operation instanceof Command.Operation.Put put) {
+                    leaseOf(put.lease()).ifPresent(tied::add);
+                }
+            }
+        }
+        return tied;
+    }
+
+    private static List<Long> leasesOf(EtcdTransaction transaction) {
+        List<Long> tied = new ArrayList<>();
+        for (List<EtcdTransaction.Request> branch : List.of(transaction.success(), transaction.failure())) {
+            for (EtcdTransaction.Request request : branch) {
+                if (request instanceof EtcdTransaction.Request.Put put) {
+                    put.lease().ifPresent(tied::add);
+                } else if (request instanceof EtcdTransaction.Request.Nested nested) {
+                    tied.addAll(leasesOf(nested.transaction()));
+                }
+            }
+        }
+        return tied;
     }
 
     private List<Need> of(LockCommand command) {
         return switch (command) {
+            // Whoever asks for a lock under the lease of another is granted what that one holds.
             case LockCommand.Acquire acquire -> ofLock(acquire.lock(), leaseOf(acquire.lease()));
             // Nobody needs a right to let go what is theirs.
-            case LockCommand.Abandon abandon when isOwn(abandon.lease()) -> List.of();
+            case LockCommand.Abandon abandon when leases().isOwn(abandon.lease()) -> List.of();
             case LockCommand.Abandon abandon -> ofLock(abandon.lock(), Optional.of(abandon.lease()));
             case LockCommand.Release release -> ofLock(release.lock(), leaseOf(release.lock(), release.token()));
             case LockCommand.SetCandidateValue set -> ofLock(set.lock(), leaseOf(set.lock(), set.token()));
@@ -196,7 +207,6 @@ public record CommandNeeds(MapView view, long revision, String user) {
                 .orElse(List.of(change));
     }
 
-    /** Whoever asks for a lock under the lease of another is granted what that one holds. */
     private static Optional<Long> leaseOf(LeaseChoice choice) {
         return choice instanceof LeaseChoice.Existing(long lease) ? Optional.of(lease) : Optional.empty();
     }
@@ -204,7 +214,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
     /** @param lease of the hold that it is about, which belongs to whoever the lease belongs to */
     private List<Need> ofLock(LockName lock, Optional<Long> lease) {
         Need write = Need.of(Verb.WRITE, AccessKind.LOCK, lock.name());
-        return lease.filter(this::isOfAnother).isPresent()
+        return lease.filter(leases()::isOfAnother).isPresent()
                 ? List.of(write, Need.of(Verb.MANAGE, AccessKind.LOCK, lock.name()))
                 : List.of(write);
     }

@@ -159,6 +159,13 @@ public final class Locks {
                 .map(full -> new Outcome.LimitReached("claims-per-lease", Limits.CLAIMS_PER_LEASE_MAX));
     }
 
+    /** What a lease holds or waits for, once for each claim. */
+    static List<LockName> claimedBy(MapView view, long lease) {
+        List<LockName> names = new ArrayList<>();
+        view.cells(SystemKeys.claims(lease), (cell, content) -> names.add(LockName.read(new BinaryReader(content))));
+        return names;
+    }
+
     public static void addClaim(StateMap map, LockName name, Claim claim) {
         map.putCell(cell(name, claim), nameAndOwner(name, claim));
         Leases.find(map, claim.lease()).ifPresent(lease -> Leases.put(map, lease.withClaims(lease.claims() + 1)));

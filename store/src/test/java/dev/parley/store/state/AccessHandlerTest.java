@@ -12,6 +12,7 @@ import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LockCommand;
@@ -30,6 +31,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class AccessHandlerTest {
     private final StateScript script = new StateScript();
@@ -126,6 +130,155 @@ final class AccessHandlerTest {
         assertInstanceOf(Outcome.LeaseKept.class, as("orders", new LeaseCommand.KeepLeaseAlive(lease)));
         assertInstanceOf(Outcome.LockReleased.class, as("orders", new LockCommand.Release(lock, token)));
         assertEquals(Optional.empty(), Access.ownerOfLease(script.map, lease), "nothing of it is left");
+    }
+
+    private void useLevel(int level) {
+        SystemKeys.putNumber(script.map, SystemKeys.FORMAT_LEVEL, level);
+    }
+
+    private long lease(String user) {
+        return ((Outcome.LeaseGranted) as(user, new LeaseCommand.GrantLease(Duration.ofHours(1)))).lease();
+    }
+
+    private void hold(String user, LockName.Kind kind, String name, long lease) {
+        var acquire = new LockCommand.Acquire(
+                new LockName(kind, name), "me", new LeaseChoice.Existing(lease), 1, 1, Bytes.EMPTY, false);
+        assertInstanceOf(Outcome.LockGranted.class, as(user, acquire));
+    }
+
+    @ParameterizedTest
+    @EnumSource(LockName.Kind.class)
+    void whoEndsALeaseOfNobodyMayLetGoWhatItHolds(LockName.Kind kind) {
+        useLevel(EntryCodec.FORMAT_LEVEL);
+        long theirs = lease("");
+        hold("", kind, "billing", theirs);
+        long mine = lease("");
+        hold("", kind, "orders-a", mine);
+        enforce();
+        assertEquals(new Outcome.Denied("write lock [,orders-)"), as("orders", new LeaseCommand.RevokeLease(theirs)));
+        assertInstanceOf(Outcome.LeaseEnded.class, as("orders", new LeaseCommand.RevokeLease(mine)));
+    }
+
+    @Test
+    void whoEndsTheLeaseOfAnotherUserManagesItsLocks() {
+        useLevel(EntryCodec.FORMAT_LEVEL);
+        enforce();
+        long lease = lease("orders");
+        hold("orders", LockName.Kind.LOCK, "orders-a", lease);
+        role("ann", "keys", "manage key *", "read lock *", "write lock *");
+        user("ann", "bob", "keys");
+        assertEquals(new Outcome.Denied("manage lock orders-a"), as("bob", new LeaseCommand.RevokeLease(lease)));
+        role("ann", "keys", "manage key *", "manage lock *", "write lock *");
+        assertInstanceOf(Outcome.LeaseEnded.class, as("bob", new LeaseCommand.RevokeLease(lease)));
+    }
+
+    /** Every command that can tie a key of the user orders to a lease. */
+    private static List<Command> attachments(long lease) {
+        Key key = Key.of("orders/1");
+        LeaseChoice choice = new LeaseChoice.Existing(lease);
+        var put = new EtcdTransaction.Request.Put(key, Optional.of(Bytes.EMPTY), Optional.of(lease), false);
+        return List.of(
+                StateScript.put("orders/1", "x", choice),
+                new Command.Transaction(
+                        List.of(), List.of(), List.of(new Command.Operation.Put(key, Bytes.EMPTY, "", choice))),
+                EtcdTransaction.of(put),
+                EtcdTransaction.of(new EtcdTransaction.Request.Nested(EtcdTransaction.of(put))));
+    }
+
+    @Test
+    void whoTiesAKeyToALeaseMayEndThatLease() {
+        useLevel(EntryCodec.FORMAT_LEVEL);
+        long ofNobody = lease("");
+        as("", StateScript.put("billing/1", "x", new LeaseChoice.Existing(ofNobody)));
+        long unused = lease("");
+        enforce();
+        long ofAnn = lease("ann");
+        long own = lease("orders");
+        attachments(ofAnn).forEach(put -> assertEquals(new Outcome.Denied("manage key *"), as("orders", put)));
+        attachments(ofNobody)
+                .forEach(put -> assertEquals(new Outcome.Denied("write key [,orders/)"), as("orders", put)));
+        attachments(unused).forEach(put -> assertInstanceOf(Outcome.Done.class, as("orders", put)));
+        attachments(own).forEach(put -> assertInstanceOf(Outcome.Done.class, as("orders", put)));
+    }
+
+    @Test
+    void aRefusalNamesOnlyThoseKeysOfALeaseThatTheUserMayRead() {
+        long lease = lease("");
+        as("", StateScript.put("billing/1", "x", new LeaseChoice.Existing(lease)));
+        enforce();
+        assertEquals(new Outcome.Denied("write key [,orders/)"), as("orders", new LeaseCommand.RevokeLease(lease)));
+        role("ann", "app-orders", "write key orders/*", "read key *");
+        assertEquals(new Outcome.Denied("write key billing/1"), as("orders", new LeaseCommand.RevokeLease(lease)));
+    }
+
+    /** Bob manages rights and has few himself. Ann, Cy and orders have more, and a token each. */
+    private void delegate() {
+        enforce();
+        role("ann", "delegate", "manage access *", "read key orders/*");
+        role("ann", "unused", "write key *");
+        user("ann", "bob", "delegate");
+        user("ann", "cy", Access.ROOT);
+        as("ann", new AccessCommand.PutToken("of-cy", "cy", Bytes.utf8("h"), 0));
+        as("ann", new AccessCommand.PutToken("of-orders", "orders", Bytes.utf8("h"), 0));
+    }
+
+    private static Stream<Command> changesOfTheStronger() {
+        return Stream.of(
+                new AccessCommand.DeleteUser("cy"),
+                new AccessCommand.DeleteUser("orders"),
+                new AccessCommand.PutUser("cy", List.of(), AccessCommand.PutUser.SAME_PASSWORD),
+                new AccessCommand.PutUser("cy", List.of(), "known to bob"),
+                new AccessCommand.PutUser("orders", List.of("delegate"), "known to bob"),
+                new AccessCommand.DeleteToken("of-cy"),
+                new AccessCommand.DeleteToken("of-orders"),
+                new AccessCommand.PutToken("of-cy", "bob", Bytes.utf8("h"), 0),
+                new AccessCommand.PutRole("app-orders", new Permissions(List.of())),
+                new AccessCommand.DeleteRole("unused"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("changesOfTheStronger")
+    void nobodyChangesWhatHasMoreRightsThanTheyHave(Command change) {
+        useLevel(EntryCodec.FORMAT_LEVEL);
+        delegate();
+        assertInstanceOf(Outcome.Denied.class, as("bob", change));
+        assertInstanceOf(Outcome.Done.class, as("ann", change));
+    }
+
+    @Test
+    void whoManagesRightsChangesWhatHasNoMore() {
+        useLevel(EntryCodec.FORMAT_LEVEL);
+        delegate();
+        role("ann", "readers", "read key orders/1*");
+        user("ann", "eve", "readers");
+        as("ann", new AccessCommand.PutToken("of-eve", "eve", Bytes.utf8("h"), 0));
+        for (Command change : List.of(
+                new AccessCommand.PutRole("readers", new Permissions(List.of())),
+                new AccessCommand.PutUser("eve", List.of("readers"), "new"),
+                new AccessCommand.DeleteToken("of-eve"),
+                new AccessCommand.DeleteUser("eve"),
+                new AccessCommand.DeleteRole("readers"))) {
+            assertInstanceOf(Outcome.Done.class, as("bob", change), change::toString);
+        }
+    }
+
+    /** Members of level 5 apply these, so others must too, beside them and when they replay their log. */
+    @ParameterizedTest
+    @MethodSource("changesOfTheStronger")
+    void changesOfRightsAreDecidedAsBeforeAtLevel5(Command change) {
+        useLevel(5);
+        delegate();
+        assertInstanceOf(Outcome.Done.class, as("bob", change));
+    }
+
+    @Test
+    void leasesAreDecidedAsBeforeAtLevel5() {
+        useLevel(5);
+        long ofNobody = lease("");
+        hold("", LockName.Kind.LOCK, "billing", ofNobody);
+        enforce();
+        attachments(lease("ann")).forEach(put -> assertInstanceOf(Outcome.Done.class, as("orders", put)));
+        assertInstanceOf(Outcome.LeaseEnded.class, as("orders", new LeaseCommand.RevokeLease(ofNobody)));
     }
 
     @Test
