@@ -20,6 +20,7 @@ import dev.parley.store.data.LeaseId;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Turns the outcome of a command into an answer. Every status of a command is decided here. */
@@ -32,13 +33,23 @@ public final class Outcomes {
      * The request, as far as the answer depends on it.
      *
      * @param base64 whether the client wants values as base64
+     * @param readable the paths of the configuration that a refusal may name as being in the way
      */
-    public record Asked(Command command, boolean base64) {
+    public record Asked(Command command, boolean base64, Predicate<Key> readable) {
         /** For callers that need only a revision or a problem. */
         public static final Asked NOTHING = of(new Command.Delete(Key.of("-"), Precondition.NONE));
 
         public static Asked of(Command command) {
-            return new Asked(command, false);
+            return of(command, false);
+        }
+
+        public static Asked of(Command command, boolean base64) {
+            return new Asked(command, base64, path -> false);
+        }
+
+        /** The same, by a user who may read these paths. */
+        public Asked byReaderOf(Predicate<Key> paths) {
+            return new Asked(command, base64, paths);
         }
 
         /** The command without its precondition. */
@@ -209,6 +220,9 @@ public final class Outcomes {
             case Outcome.LimitReached(String limit, long max) ->
                 Problem.of(ProblemType.LIMIT_REACHED, "There are " + max + " " + limit + " already.")
                         .with(json -> json.name("limit").text(limit));
+            case Outcome.PathConflict(Key path, Key other)
+            when !asked.readable().test(other) ->
+                Problem.of(ProblemType.PATH_CONFLICT, path + " cannot be beside a path that you may not read.");
             case Outcome.PathConflict(Key path, Key other) ->
                 Problem.of(ProblemType.PATH_CONFLICT, path + " cannot be beside " + other + ".")
                         .with(json -> json.name("path").text(other.toString()));
@@ -222,6 +236,10 @@ public final class Outcomes {
                         "is at most the number of members");
             case Outcome.SchemaUnknown(Key prefix) ->
                 Problem.of(ProblemType.NO_SUCH_SCHEMA, "There is no schema for " + prefix + ".");
+            case Outcome.InRollout(Key path, long rollout)
+            when !asked.readable().test(path) ->
+                Problem.of(ProblemType.IN_ROLLOUT, "Roll-out " + rollout + " changes a path that you may not read.")
+                        .with(json -> json.name("rollout").text(Long.toString(rollout)));
             case Outcome.InRollout(Key path, long rollout) ->
                 Problem.of(ProblemType.IN_ROLLOUT, "Roll-out " + rollout + " changes " + path + ".")
                         .with(json -> json.name("path").text(path.toString()))

@@ -14,6 +14,7 @@ import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
+import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica;
@@ -47,8 +48,14 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
         if (proposed.agreement() instanceof Agreement.Committed committed) {
             return new Agreed(committed, proposed.replayed());
         }
-        Problem problem = problem(proposed.agreement(), Outcomes.Asked.of(change.command()));
+        Problem problem = problem(proposed.agreement(), asked(change.command()));
         throw proposed.replayed() ? problem.withHeader(Outcomes.REPLAY, "true") : problem;
+    }
+
+    /** A command of the caller that another path can be in the way of. */
+    static Outcomes.Asked asked(Command command) {
+        Caller caller = Caller.current();
+        return Outcomes.Asked.of(command).byReaderOf(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
     }
 
     private static Problem problem(Agreement agreement, Outcomes.Asked asked) {

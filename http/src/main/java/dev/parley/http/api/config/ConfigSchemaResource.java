@@ -128,7 +128,7 @@ public final class ConfigSchemaResource implements Resource {
             boolean again = Outcomes.first(result) instanceof Result.Decided(Outcome.Superseded changed, long at)
                     && deadline - nanos.getAsLong() > 0;
             if (!again) {
-                return Outcomes.answer(result, Outcomes.Asked.of(command));
+                return Outcomes.answer(result, ConfigChanges.asked(command));
             }
         }
     }

@@ -36,6 +36,6 @@ public final class TransactionResource implements Resource {
         Command.Transaction transaction = JsonObject.read(request, body, TransactionReader::read);
         return Outcomes.answer(
                 replica.submit(companions.submission(transaction, request, body), timeout),
-                new Outcomes.Asked(transaction, base64));
+                Outcomes.Asked.of(transaction, base64));
     }
 }
