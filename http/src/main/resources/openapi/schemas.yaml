@@ -127,7 +127,7 @@ schemas:
   OperationDone: {(put): Written, (get): KeyRead, (delete): RangeDeleted, (range): RangeRead}
   Quota: {name: text, (keys): integer, (bytes): integer, keys_used: integer, bytes_used: integer, (counting): boolean, revision: integer}
   QuotaStored: {name: text, (keys): integer, (bytes): integer, revision: integer}
-  Lease: {id: text, ttl: duration, (remaining): duration, (keys): [text]}
+  Lease: {id: text, ttl: duration, (remaining): duration, (keys): [text], (filtered): boolean}
   WatchList: {count: integer, items: [Watch]}
   KeysDeleted: {deleted: integer, revision: integer, (split): integer}
   QuotaWish: {(keys): integer, (bytes): integer}

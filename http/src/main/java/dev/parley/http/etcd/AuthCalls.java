@@ -14,6 +14,7 @@ import dev.parley.http.etcd.message.AuthenticateRequest;
 import dev.parley.http.etcd.message.AuthenticateResponse;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.HeaderResponse;
+import dev.parley.store.access.Need;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
@@ -48,21 +49,50 @@ final class AuthCalls {
     List<EtcdCall> all() {
         Empty nothing = Empty.getDefaultInstance();
         AuthUserPasswordRequest named = AuthUserPasswordRequest.getDefaultInstance();
+        CallNeeds<Empty> toSetMode = AuthEntries.toManage(request -> "mode");
         List<EtcdCall> all = new ArrayList<>(new RoleCalls(store, entries).all());
         all.addAll(List.of(
-                AuthEntries.call("status", "AuthStatus", nothing, this::status),
-                AuthEntries.call("enable", "AuthEnable", nothing, this::enable),
-                AuthEntries.call("disable", "AuthDisable", nothing, this::disable),
+                AuthEntries.call("status", "AuthStatus", nothing, CallNeeds.open(), this::status),
+                AuthEntries.call("enable", "AuthEnable", nothing, toSetMode, this::enable),
+                AuthEntries.call("disable", "AuthDisable", nothing, toSetMode, this::disable),
                 AuthEntries.call(
-                        "authenticate", "Authenticate", AuthenticateRequest.getDefaultInstance(), this::authenticate),
-                AuthEntries.call("user/add", "UserAdd", AuthUserAddRequest.getDefaultInstance(), this::addUser),
-                AuthEntries.call("user/get", "UserGet", named, this::user),
-                AuthEntries.call("user/list", "UserList", nothing, this::users),
-                AuthEntries.call("user/delete", "UserDelete", named, this::deleteUser),
-                AuthEntries.call("user/changepw", "UserChangePassword", named, this::changePassword),
-                AuthEntries.call("user/grant", "UserGrantRole", AuthUserRoleRequest.getDefaultInstance(), this::grant),
+                        "authenticate",
+                        "Authenticate",
+                        AuthenticateRequest.getDefaultInstance(),
+                        CallNeeds.login(),
+                        this::authenticate),
                 AuthEntries.call(
-                        "user/revoke", "UserRevokeRole", AuthUserRevokeRequest.getDefaultInstance(), this::revoke)));
+                        "user/add",
+                        "UserAdd",
+                        AuthUserAddRequest.getDefaultInstance(),
+                        AuthEntries.toManage(AuthUserAddRequest::getName),
+                        this::addUser),
+                AuthEntries.call("user/get", "UserGet", named, CallNeeds.toRead(AuthCalls::toSeeUser), this::user),
+                AuthEntries.call("user/list", "UserList", nothing, CallNeeds.toRead(AuthEntries.READ_ALL), this::users),
+                AuthEntries.call(
+                        "user/delete",
+                        "UserDelete",
+                        named,
+                        AuthEntries.toManage(AuthUserPasswordRequest::getName),
+                        this::deleteUser),
+                AuthEntries.call(
+                        "user/changepw",
+                        "UserChangePassword",
+                        named,
+                        AuthEntries.toManage(AuthUserPasswordRequest::getName),
+                        this::changePassword),
+                AuthEntries.call(
+                        "user/grant",
+                        "UserGrantRole",
+                        AuthUserRoleRequest.getDefaultInstance(),
+                        AuthEntries.toManage(AuthUserRoleRequest::getUser),
+                        this::grant),
+                AuthEntries.call(
+                        "user/revoke",
+                        "UserRevokeRole",
+                        AuthUserRevokeRequest.getDefaultInstance(),
+                        AuthEntries.toManage(AuthUserRevokeRequest::getName),
+                        this::revoke)));
         return all;
     }
 
@@ -148,10 +178,12 @@ final class AuthCalls {
         }
     }
 
+    /** Everybody may look at themselves. */
+    private static List<Need> toSeeUser(AuthUserPasswordRequest request) {
+        return Caller.current().user().equals(request.getName()) ? List.of() : List.of(AuthEntries.READ_ALL);
+    }
+
     private AuthUserGetResponse user(AuthUserPasswordRequest request, CallScope scope) {
-        if (!Caller.current().user().equals(request.getName())) { // everybody may look at themselves
-            AuthEntries.requireReader();
-        }
         Access.User user = user(request.getName(), scope);
         return AuthUserGetResponse.newBuilder()
                 .setHeader(entries.header(scope))

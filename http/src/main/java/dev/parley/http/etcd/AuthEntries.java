@@ -1,7 +1,6 @@
 package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.Caller;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.http.etcd.message.ResponseHeader;
@@ -11,20 +10,37 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.data.Bounds;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** What the calls about users and those about roles do alike. */
 record AuthEntries(StateAccess store, Headers headers) {
+    static final Need READ_ALL = Need.of(Verb.READ, AccessKind.ACCESS, KeyRange.ALL);
+
     private static final String SERVICE = "etcdserverpb.Auth/";
 
     static <Q extends Message> EtcdCall call(
-            String path, String method, Q request, BiFunction<Q, CallScope, ? extends Message> answer) {
-        return EtcdCall.single("auth/" + path, SERVICE + method, request, answer);
+            String path,
+            String method,
+            Q request,
+            CallNeeds<Q> needs,
+            BiFunction<Q, CallScope, ? extends Message> answer) {
+        return EtcdCall.single("auth/" + path, SERVICE + method, request, needs, answer);
+    }
+
+    /** Whoever may not change a user or a role must not find out by trying whether it is there. */
+    static <Q extends Message> CallNeeds<Q> toManage(Function<Q, String> nameOf) {
+        return CallNeeds.toChange(request -> {
+            String name = nameOf.apply(request);
+            KeyRange names = Bounds.isName(name) ? KeyRange.single(Key.of(name)) : KeyRange.ALL;
+            return List.of(Need.of(Verb.MANAGE, AccessKind.ACCESS, names));
+        });
     }
 
     static EtcdFailure refused(String text) {
@@ -50,12 +66,7 @@ record AuthEntries(StateAccess store, Headers headers) {
         }
     }
 
-    static void requireReader() {
-        Caller.current().require(Need.of(Verb.READ, AccessKind.ACCESS, KeyRange.ALL));
-    }
-
     List<String> names(Family family, CallScope scope) {
-        requireReader();
         try (StateView view = store.open(false, scope.timeout())) {
             return Access.all(view, family, view.position().revision()).stream()
                     .map(Access.Entry::name)

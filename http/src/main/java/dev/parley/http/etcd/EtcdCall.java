@@ -2,39 +2,107 @@ package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
 import dev.parley.http.etcd.message.Empty;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/**
- * A call of the API: its name in both forms, and who serves it.
- *
- * @param path below {@code /v3/}
- * @param rpc service and method, as in the path of gRPC
- * @param request the default of the message that it takes
- */
-public record EtcdCall(String path, String rpc, Message request, Serving serving) {
+/** A call of the API: its name in both forms, and who serves it. It is made with what it takes, and asks for that before it is served. */
+public final class EtcdCall {
+    private final String path;
+    private final String rpc;
+    private final Message request;
+    private final Serving serving;
+
     public sealed interface Serving {
         /** One answer to one request. */
         record Single(BiFunction<Message, CallScope, Message> answer) implements Serving {}
 
-        /** @param lasting whether answers follow when the client has sent its last message */
-        record Stream(Consumer<EtcdExchange> serve, boolean lasting) implements Serving {}
+        /**
+         * @param admit refuses the caller, or returns what serves the stream. It may take the client's first message from the exchange, and
+         *     sends nothing
+         * @param lasting whether answers follow when the client has sent its last message
+         */
+        record Stream(Function<EtcdExchange, Runnable> admit, boolean lasting) implements Serving {
+            /** Admits and serves in one step. */
+            public Consumer<EtcdExchange> serve() {
+                return exchange -> admit.apply(exchange).run();
+            }
+        }
+    }
+
+    private EtcdCall(String path, String rpc, Message request, Serving serving) {
+        this.path = path;
+        this.rpc = rpc;
+        this.request = request;
+        this.serving = serving;
     }
 
     @SuppressWarnings("unchecked") // whoever reads the request makes it of this very type
     static <Q extends Message> EtcdCall single(
-            String path, String rpc, Q request, BiFunction<Q, CallScope, ? extends Message> answer) {
-        return new EtcdCall(path, rpc, request, new Serving.Single((sent, scope) -> answer.apply((Q) sent, scope)));
+            String path, String rpc, Q type, CallNeeds<Q> needs, BiFunction<Q, CallScope, ? extends Message> answer) {
+        return new EtcdCall(path, rpc, type, new Serving.Single((sent, scope) -> {
+            needs.admit(rpc);
+            needs.require((Q) sent);
+            return answer.apply((Q) sent, scope);
+        }));
     }
 
-    static EtcdCall stream(String path, String rpc, Message request, boolean lasting, Consumer<EtcdExchange> serve) {
-        return new EtcdCall(path, rpc, request, new Serving.Stream(serve, lasting));
+    /** Many answers to one request. A client that sends none asks for the default, which is judged as any other. */
+    static <Q extends Message> EtcdCall answers(
+            String path, String rpc, Q type, CallNeeds<Q> needs, BiConsumer<Q, EtcdExchange> serve) {
+        Function<EtcdExchange, Runnable> admit = exchange -> {
+            needs.admit(rpc);
+            Q sent = exchange.next(type).orElse(type);
+            needs.require(sent);
+            return () -> serve.accept(sent, exchange);
+        };
+        return new EtcdCall(path, rpc, type, new Serving.Stream(admit, false));
+    }
+
+    /**
+     * Any number of requests, each about something else, so that whoever serves one judges it.
+     *
+     * @param needs of the stream as a whole
+     */
+    static EtcdCall stream(
+            String path,
+            String rpc,
+            Message type,
+            CallNeeds<Empty> needs,
+            boolean lasting,
+            Consumer<EtcdExchange> serve) {
+        Function<EtcdExchange, Runnable> admit = exchange -> {
+            needs.admit(rpc);
+            needs.require(Empty.getDefaultInstance());
+            return () -> serve.accept(exchange);
+        };
+        return new EtcdCall(path, rpc, type, new Serving.Stream(admit, lasting));
     }
 
     /** A call that is known, and always fails. */
-    static EtcdCall refused(String path, String rpc, EtcdFailure why) {
-        return single(path, rpc, Empty.getDefaultInstance(), (request, scope) -> {
+    static EtcdCall refused(String path, String rpc, CallNeeds<Empty> needs, EtcdFailure why) {
+        return single(path, rpc, Empty.getDefaultInstance(), needs, (request, scope) -> {
             throw why;
         });
+    }
+
+    /** Below {@code /v3/}. */
+    public String path() {
+        return path;
+    }
+
+    /** Service and method, as in the path of gRPC. */
+    public String rpc() {
+        return rpc;
+    }
+
+    /** The default of the message that it takes. */
+    public Message request() {
+        return request;
+    }
+
+    public Serving serving() {
+        return serving;
     }
 }

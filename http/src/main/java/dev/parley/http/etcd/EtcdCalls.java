@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.parley.http.etcd.message.AlarmRequest;
 import dev.parley.http.etcd.message.CampaignRequest;
 import dev.parley.http.etcd.message.CompactionRequest;
@@ -22,11 +23,19 @@ import dev.parley.http.etcd.message.ResignRequest;
 import dev.parley.http.etcd.message.TxnRequest;
 import dev.parley.http.etcd.message.UnlockRequest;
 import dev.parley.http.etcd.message.WatchRequest;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.view.CommandNeeds;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names all calls of the API. It touches the classes of all messages, see {@link EtcdApi}. */
+/** Names all calls of the API, and what each takes. It touches the classes of all messages, see {@link EtcdApi}. */
 final class EtcdCalls {
+    private static final Need READ_CLUSTER = Need.ofCluster(Verb.READ);
+    private static final Need WRITE_CLUSTER = Need.ofCluster(Verb.WRITE);
+
     private EtcdCalls() {}
 
     static List<EtcdCall> of(EtcdNode node) {
@@ -36,55 +45,90 @@ final class EtcdCalls {
         all.addAll(keys(new KeyCalls(store, headers)));
         all.addAll(leases(new LeaseCalls(store, headers)));
         all.addAll(cluster(new ClusterCalls(node, store, headers)));
-        all.add(EtcdCall.stream(
+        all.add(EtcdCall.answers(
                 "maintenance/snapshot",
                 "etcdserverpb.Maintenance/Snapshot",
                 Empty.getDefaultInstance(),
-                false,
+                CallNeeds.toRead(Need.ofCluster(Verb.MANAGE)),
                 new SnapshotCalls(node, store)::snapshot));
         all.addAll(locks(new LockCalls(store, headers, node.environment().nanos())));
         all.addAll(new AuthCalls(store, headers, node.access()).all());
         WatchCalls watches = new WatchCalls(store, headers, node, new SharedEvents());
         all.add(EtcdCall.stream(
-                "watch", "etcdserverpb.Watch/Watch", WatchRequest.getDefaultInstance(), true, watches::watch));
-        return all.stream().map(CallNeeds::guarded).toList();
+                "watch",
+                "etcdserverpb.Watch/Watch",
+                WatchRequest.getDefaultInstance(),
+                CallNeeds.askedWhileReading(),
+                true,
+                watches::watch));
+        return List.copyOf(all);
     }
 
     private static List<EtcdCall> keys(KeyCalls keys) {
         String service = "etcdserverpb.KV/";
         return List.of(
-                EtcdCall.single("kv/range", service + "Range", RangeRequest.getDefaultInstance(), keys::range),
-                EtcdCall.single("kv/put", service + "Put", PutRequest.getDefaultInstance(), keys::put),
+                EtcdCall.single(
+                        "kv/range",
+                        service + "Range",
+                        RangeRequest.getDefaultInstance(),
+                        CallNeeds.toRead(
+                                range -> List.of(read(KeyRequests.range(range.getKey(), range.getRangeEnd())))),
+                        keys::range),
+                EtcdCall.single(
+                        "kv/put", service + "Put", PutRequest.getDefaultInstance(), CallNeeds.ofCommands(), keys::put),
                 EtcdCall.single(
                         "kv/deleterange",
                         service + "DeleteRange",
                         DeleteRangeRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
                         keys::deleteRange),
-                EtcdCall.single("kv/txn", service + "Txn", TxnRequest.getDefaultInstance(), keys::transaction),
                 EtcdCall.single(
-                        "kv/compaction", service + "Compact", CompactionRequest.getDefaultInstance(), keys::compact));
+                        "kv/txn",
+                        service + "Txn",
+                        TxnRequest.getDefaultInstance(),
+                        // One that only reads becomes no command.
+                        CallNeeds.toChange(transaction -> CommandNeeds.ofKeys(KeyRequests.transaction(transaction))),
+                        keys::transaction),
+                EtcdCall.single(
+                        "kv/compaction",
+                        service + "Compact",
+                        CompactionRequest.getDefaultInstance(),
+                        CallNeeds.toChange(WRITE_CLUSTER),
+                        keys::compact));
     }
 
     private static List<EtcdCall> leases(LeaseCalls leases) {
         String service = "etcdserverpb.Lease/";
         return List.of(
                 EtcdCall.single(
-                        "lease/grant", service + "LeaseGrant", LeaseGrantRequest.getDefaultInstance(), leases::grant),
+                        "lease/grant",
+                        service + "LeaseGrant",
+                        LeaseGrantRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
+                        leases::grant),
                 EtcdCall.single(
                         "lease/revoke",
                         service + "LeaseRevoke",
                         LeaseRevokeRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
                         leases::revoke),
                 EtcdCall.single(
                         "lease/timetolive",
                         service + "LeaseTimeToLive",
                         LeaseTimeToLiveRequest.getDefaultInstance(),
+                        CallNeeds.askedWhileReading(),
                         leases::timeToLive),
-                EtcdCall.single("lease/leases", service + "LeaseLeases", Empty.getDefaultInstance(), leases::leases),
+                EtcdCall.single(
+                        "lease/leases",
+                        service + "LeaseLeases",
+                        Empty.getDefaultInstance(),
+                        CallNeeds.toRead(LeaseCalls.READ_SOME_KEY),
+                        leases::leases),
                 EtcdCall.stream(
                         "lease/keepalive",
                         service + "LeaseKeepAlive",
                         LeaseKeepAliveRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
                         false,
                         leases::keepAlive));
     }
@@ -99,32 +143,62 @@ final class EtcdCalls {
                         "cluster/member/list",
                         members + "MemberList",
                         MemberListRequest.getDefaultInstance(),
+                        CallNeeds.open(),
                         cluster::members),
-                EtcdCall.single("cluster/member/remove", members + "MemberRemove", member, cluster::remove),
-                EtcdCall.single("cluster/member/update", members + "MemberUpdate", member, cluster::change),
-                EtcdCall.single("cluster/member/promote", members + "MemberPromote", member, cluster::change),
+                EtcdCall.single(
+                        "cluster/member/remove",
+                        members + "MemberRemove",
+                        member,
+                        CallNeeds.toChange(WRITE_CLUSTER),
+                        cluster::remove),
+                EtcdCall.single(
+                        "cluster/member/update",
+                        members + "MemberUpdate",
+                        member,
+                        CallNeeds.toChange(WRITE_CLUSTER),
+                        cluster::change),
+                EtcdCall.single(
+                        "cluster/member/promote",
+                        members + "MemberPromote",
+                        member,
+                        CallNeeds.toChange(WRITE_CLUSTER),
+                        cluster::change),
                 EtcdCall.refused(
                         "cluster/member/add",
                         members + "MemberAdd",
+                        CallNeeds.toChange(WRITE_CLUSTER),
                         EtcdFailure.unimplemented("nodes join by themselves; start one with this cluster's address")),
-                EtcdCall.single("maintenance/status", service + "Status", nothing, cluster::status),
+                EtcdCall.single("maintenance/status", service + "Status", nothing, CallNeeds.open(), cluster::status),
                 EtcdCall.single(
-                        "maintenance/alarm", service + "Alarm", AlarmRequest.getDefaultInstance(), cluster::alarm),
-                EtcdCall.single("maintenance/defragment", service + "Defragment", nothing, cluster::defragment),
-                EtcdCall.single("maintenance/hash", service + "Hash", nothing, cluster::hash),
+                        "maintenance/alarm",
+                        service + "Alarm",
+                        AlarmRequest.getDefaultInstance(),
+                        CallNeeds.open(),
+                        cluster::alarm),
+                EtcdCall.single(
+                        "maintenance/defragment",
+                        service + "Defragment",
+                        nothing,
+                        CallNeeds.toChange(WRITE_CLUSTER),
+                        cluster::defragment),
+                EtcdCall.single(
+                        "maintenance/hash", service + "Hash", nothing, CallNeeds.toRead(READ_CLUSTER), cluster::hash),
                 EtcdCall.single(
                         "maintenance/hashkv",
                         service + "HashKV",
                         HashKVRequest.getDefaultInstance(),
+                        CallNeeds.toRead(READ_CLUSTER),
                         cluster::hashKeys),
                 EtcdCall.single(
                         "maintenance/transfer-leadership",
                         service + "MoveLeader",
                         MoveLeaderRequest.getDefaultInstance(),
+                        CallNeeds.toChange(WRITE_CLUSTER),
                         cluster::moveLeader),
                 EtcdCall.refused(
                         "maintenance/downgrade",
                         service + "Downgrade",
+                        CallNeeds.toChange(WRITE_CLUSTER),
                         EtcdFailure.unimplemented("there is no downgrade")));
     }
 
@@ -132,22 +206,52 @@ final class EtcdCalls {
         String service = "v3lockpb.Lock/";
         String elections = "v3electionpb.Election/";
         LeaderRequest leader = LeaderRequest.getDefaultInstance();
+        CallNeeds<LeaderRequest> toSeeLeader = CallNeeds.toRead(asked -> List.of(read(queue(asked.getName()))));
         return List.of(
-                EtcdCall.single("lock/lock", service + "Lock", LockRequest.getDefaultInstance(), locks::lock),
-                EtcdCall.single("lock/unlock", service + "Unlock", UnlockRequest.getDefaultInstance(), locks::unlock),
+                EtcdCall.single(
+                        "lock/lock",
+                        service + "Lock",
+                        LockRequest.getDefaultInstance(),
+                        CallNeeds.toChange(lock -> toQueue(lock.getName())),
+                        locks::lock),
+                EtcdCall.single(
+                        "lock/unlock",
+                        service + "Unlock",
+                        UnlockRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
+                        locks::unlock),
                 EtcdCall.single(
                         "election/campaign",
                         elections + "Campaign",
                         CampaignRequest.getDefaultInstance(),
+                        CallNeeds.toChange(campaign -> toQueue(campaign.getName())),
                         locks::campaign),
                 EtcdCall.single(
                         "election/proclaim",
                         elections + "Proclaim",
                         ProclaimRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
                         locks::proclaim),
-                EtcdCall.single("election/leader", elections + "Leader", leader, locks::leader),
+                EtcdCall.single("election/leader", elections + "Leader", leader, toSeeLeader, locks::leader),
                 EtcdCall.single(
-                        "election/resign", elections + "Resign", ResignRequest.getDefaultInstance(), locks::resign),
-                EtcdCall.stream("election/observe", elections + "Observe", leader, false, locks::observe));
+                        "election/resign",
+                        elections + "Resign",
+                        ResignRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
+                        locks::resign),
+                EtcdCall.answers("election/observe", elections + "Observe", leader, toSeeLeader, locks::observe));
+    }
+
+    /** Whoever waits in a queue learns when the others leave it. The name of its own key is not known before it has a lease. */
+    private static List<Need> toQueue(ByteString name) {
+        return List.of(read(queue(name)), Need.of(Verb.WRITE, AccessKind.KEY, queue(name)));
+    }
+
+    private static KeyRange queue(ByteString name) {
+        return WaitingKeys.below(KeyRequests.bytes(name));
+    }
+
+    private static Need read(KeyRange keys) {
+        return Need.of(Verb.READ, AccessKind.KEY, keys);
     }
 }

@@ -5,6 +5,9 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.replica.Replica.Refusal;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Why a call of the etcd API fails. Clients compare the whole text, so the texts are those of etcd. */
 public final class EtcdFailure extends RuntimeException {
@@ -198,6 +201,14 @@ public final class EtcdFailure extends RuntimeException {
     /** Whether the client should be told to try again in a second. */
     public boolean isPassing() {
         return passing;
+    }
+
+    /** As Go writes a failed call. Clients of etcd compare the reason why a watch was canceled with that. */
+    String asReason() {
+        String name = Stream.of(code.name().split("_", -1))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
+        return "rpc error: code = " + name + " desc = " + text();
     }
 
     public String text() {

@@ -31,10 +31,28 @@ final class GatewayExchange implements EtcdExchange, Answer.Stream {
     private final CompletableFuture<EtcdFailure> end = new CompletableFuture<>();
     private final ReentrantLock writing = new ReentrantLock();
     private Optional<Message> first;
+    private Runnable admitted = () -> {};
     private OutputStream out = OutputStream.nullOutputStream();
 
-    /** @param first message of the client, which has been read already; empty when there is none */
-    GatewayExchange(
+    /**
+     * A stream whose caller was admitted. That is done before the answer begins, so that a refusal has its status and its line in the audit
+     * log.
+     *
+     * @param first message of the client, which has been read already; empty when there is none
+     * @throws EtcdFailure or a {@link Problem} when the caller is refused
+     */
+    static GatewayExchange admit(
+            EtcdCall.Serving.Stream serving,
+            Optional<Message> first,
+            JsonParser body,
+            CallScope scope,
+            WatcherRegistry watches) {
+        GatewayExchange exchange = new GatewayExchange(serving, first, body, scope, watches);
+        exchange.admitted = serving.admit().apply(exchange);
+        return exchange;
+    }
+
+    private GatewayExchange(
             EtcdCall.Serving.Stream serving,
             Optional<Message> first,
             JsonParser body,
@@ -52,7 +70,7 @@ final class GatewayExchange implements EtcdExchange, Answer.Stream {
         out = to;
         Runnable atEnd = watches.whenStopping(() -> end(EtcdFailure.stopped()));
         try {
-            serving.serve().accept(this);
+            admitted.run();
         } catch (EtcdFailure failure) {
             write(failed(failure));
         } catch (Problem problem) {

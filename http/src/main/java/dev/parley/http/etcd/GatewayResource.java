@@ -107,7 +107,7 @@ public final class GatewayResource implements Resource {
                 Answer.of(200)
                         .messages(
                                 Answer.JSON,
-                                new GatewayExchange(
+                                GatewayExchange.admit(
                                         stream, first, body, scope, api.node().watches()));
         };
     }

@@ -13,6 +13,9 @@ import dev.parley.http.etcd.message.LeaseRevokeRequest;
 import dev.parley.http.etcd.message.LeaseStatus;
 import dev.parley.http.etcd.message.LeaseTimeToLiveRequest;
 import dev.parley.http.etcd.message.LeaseTimeToLiveResponse;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.Outcome;
@@ -20,6 +23,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.Limits;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import java.time.Duration;
@@ -31,6 +35,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** The service {@code Lease}. */
 final class LeaseCalls {
+    static final Need READ_SOME_KEY = new Need.Somewhere(Verb.READ, AccessKind.KEY);
+
     /** A shorter ttl is raised to it, as by an etcd with its default election timeout. */
     private static final long TTL_SECONDS_MIN = 2;
 
@@ -100,15 +106,21 @@ final class LeaseCalls {
                 LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
         try (StateView view = store.open(false, scope.timeout())) {
             answer.setHeader(headers.at(view.position().revision()));
+            Caller caller = Caller.current();
+            if (!Access.ownsLease(view, caller.user(), request.getID())) {
+                caller.require(READ_SOME_KEY);
+            }
             Optional<Lease> lease = Leases.find(view, request.getID());
             if (lease.isEmpty()) {
                 return answer.setTTL(-1).build();
             }
-            if (!Caller.current().seesLease(view, request.getID())) {
+            if (!caller.seesLease(view, request.getID())) {
                 throw EtcdFailure.denied();
             }
             if (request.getKeys()) {
-                Leases.keys(view, request.getID()).forEach(key -> answer.addKeys(KeyAnswers.bytes(key.bytes())));
+                Leases.keys(view, request.getID()).stream()
+                        .filter(key -> caller.may(Need.of(Verb.READ, AccessKind.KEY, key)))
+                        .forEach(key -> answer.addKeys(KeyAnswers.bytes(key.bytes())));
             }
             return answer.setTTL(lease.get().left().toSeconds())
                     .setGrantedTTL(lease.get().ttl().toSeconds())

@@ -29,9 +29,12 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The services {@code Lock} and {@code Election}. Their failures have no code of their own, whatever the cause. */
+/** The services {@code Lock} and {@code Election}. Their failures have no code of their own, unless a right is missing. */
 final class LockCalls {
-    private static final Duration CHECK_CLIENT_EVERY = Duration.ofSeconds(1);
+    /** Well within the second in which a stream ends that its user may no longer have. */
+    private static final Duration CHECK_CLIENT_EVERY = Duration.ofMillis(500);
+
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
     private final StateAccess store;
     private final Headers headers;
@@ -50,7 +53,7 @@ final class LockCalls {
         try {
             return call.get();
         } catch (EtcdFailure failure) {
-            boolean client = failure.code().status() < 500;
+            boolean client = failure.code().status() < 500 && failure.code() != Code.PERMISSION_DENIED;
             throw client ? EtcdFailure.of(Code.UNKNOWN, failure.text()) : failure;
         }
     }
@@ -154,9 +157,7 @@ final class LockCalls {
     // -- observing ------------------------------------------------------------------------------------------------
 
     /** Sends who leads, then each change of its value and each new leader. */
-    void observe(EtcdExchange exchange) {
-        LeaderRequest request =
-                exchange.next(LeaderRequest.getDefaultInstance()).orElse(LeaderRequest.getDefaultInstance());
+    void observe(LeaderRequest request, EtcdExchange exchange) {
         KeyRange range = WaitingKeys.below(KeyRequests.bytes(request.getName()));
         long sent = 0;
         WatchCursor cursor;
@@ -186,7 +187,7 @@ final class LockCalls {
 
     /** Who leads after the next change below the name; empty when nobody does, or nothing has changed so far. */
     private Optional<LeaderResponse> nextChange(WatchCursor cursor, KeyRange range) {
-        try (StateView view = store.open(true, CHECK_CLIENT_EVERY)) {
+        try (StateView view = store.open(true, READ_TIMEOUT)) {
             return switch (cursor.step(view, view.position().revision())) {
                 case Step.Changed changed ->
                     WaitingKeys.first(view, range, changed.revision()).map(leader -> leads(changed.revision(), leader));

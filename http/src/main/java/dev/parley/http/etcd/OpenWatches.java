@@ -6,6 +6,9 @@ import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchResponse;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
@@ -66,6 +69,11 @@ final class OpenWatches {
     /** @return the answer to the client */
     WatchResponse open(WatchCreateRequest request) {
         long newest = newestRevision();
+        try {
+            Caller.current().require(Need.of(Verb.READ, AccessKind.KEY, OpenWatch.range(request)));
+        } catch (Problem denied) {
+            return messages.refused(EtcdFailure.of(denied).asReason(), newest);
+        }
         if (request.getWatchId() != 0 && byId.containsKey(request.getWatchId())) {
             return messages.refused("mvcc: duplicate watch ID provided on the WatchStream", newest);
         }

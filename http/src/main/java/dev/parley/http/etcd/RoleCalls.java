@@ -37,16 +37,36 @@ final class RoleCalls {
     List<EtcdCall> all() {
         AuthRoleRequest role = AuthRoleRequest.getDefaultInstance();
         return List.of(
-                AuthEntries.call("role/add", "RoleAdd", AuthUserPasswordRequest.getDefaultInstance(), this::addRole),
-                AuthEntries.call("role/get", "RoleGet", role, this::role),
-                AuthEntries.call("role/list", "RoleList", Empty.getDefaultInstance(), this::roles),
-                AuthEntries.call("role/delete", "RoleDelete", role, this::deleteRole),
                 AuthEntries.call(
-                        "role/grant", "RoleGrantPermission", AuthRoleGrantRequest.getDefaultInstance(), this::permit),
+                        "role/add",
+                        "RoleAdd",
+                        AuthUserPasswordRequest.getDefaultInstance(),
+                        AuthEntries.toManage(AuthUserPasswordRequest::getName),
+                        this::addRole),
+                AuthEntries.call("role/get", "RoleGet", role, CallNeeds.toRead(AuthEntries.READ_ALL), this::role),
+                AuthEntries.call(
+                        "role/list",
+                        "RoleList",
+                        Empty.getDefaultInstance(),
+                        CallNeeds.toRead(AuthEntries.READ_ALL),
+                        this::roles),
+                AuthEntries.call(
+                        "role/delete",
+                        "RoleDelete",
+                        role,
+                        AuthEntries.toManage(AuthRoleRequest::getRole),
+                        this::deleteRole),
+                AuthEntries.call(
+                        "role/grant",
+                        "RoleGrantPermission",
+                        AuthRoleGrantRequest.getDefaultInstance(),
+                        AuthEntries.toManage(AuthRoleGrantRequest::getName),
+                        this::permit),
                 AuthEntries.call(
                         "role/revoke",
                         "RoleRevokePermission",
                         AuthRoleRevokeRequest.getDefaultInstance(),
+                        AuthEntries.toManage(AuthRoleRevokeRequest::getRole),
                         this::forbid));
     }
 
@@ -77,7 +97,6 @@ final class RoleCalls {
     }
 
     private AuthRoleGetResponse role(AuthRoleRequest request, CallScope scope) {
-        AuthEntries.requireReader();
         AuthRoleGetResponse.Builder answer = AuthRoleGetResponse.newBuilder().setHeader(entries.header(scope));
         if (request.getRole().equals(Access.ROOT)) {
             return answer.addPerm(permission(AuthPermission.Type.READWRITE, KeyRange.ALL))

@@ -40,8 +40,7 @@ final class SnapshotCalls {
         this.store = store;
     }
 
-    void snapshot(EtcdExchange exchange) {
-        exchange.next(Empty.getDefaultInstance());
+    void snapshot(Empty request, EtcdExchange exchange) {
         if (!turn.tryAcquire()) {
             throw EtcdFailure.of(Code.RESOURCE_EXHAUSTED, "this node is making another snapshot");
         }

@@ -28,12 +28,12 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.LifeCycle;
 
 /** One connection by which calls of gRPC are made. */
-final class GrpcClient implements AutoCloseable {
+public final class GrpcClient implements AutoCloseable {
     private final HTTP2Client client = new HTTP2Client();
     private final String address;
     private final Session session;
 
-    GrpcClient(int port) throws Exception {
+    public GrpcClient(int port) throws Exception {
         address = "http://127.0.0.1:" + port;
         client.setInitialStreamRecvWindow(64 << 10); // as that of most clients
         client.start();
@@ -44,6 +44,12 @@ final class GrpcClient implements AutoCloseable {
     Call call(String rpc) throws Exception {
         return call(
                 rpc, HttpFields.build().put("content-type", "application/grpc").put("te", "trailers"));
+    }
+
+    /** @param token empty for a client that shows none */
+    public Call callAs(String rpc, String token) throws Exception {
+        HttpFields.Mutable headers = HttpFields.build().put("content-type", "application/grpc");
+        return call(rpc, token.isEmpty() ? headers : headers.put("token", token));
     }
 
     Call call(String path, HttpFields headers) throws Exception {
@@ -109,7 +115,7 @@ final class GrpcClient implements AutoCloseable {
         LifeCycle.stop(client);
     }
 
-    static final class Call implements Stream.Listener {
+    public static final class Call implements Stream.Listener {
         private final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
         private final CompletableFuture<Integer> status = new CompletableFuture<>();
         private final CompletableFuture<HttpFields> end = new CompletableFuture<>();
@@ -131,12 +137,12 @@ final class GrpcClient implements AutoCloseable {
             return this;
         }
 
-        Call send(Message message) throws Exception {
+        public Call send(Message message) throws Exception {
             return send(message, Integer.MAX_VALUE);
         }
 
         /** The server may end the call before it has read a message. */
-        Call sendUnlessEnded(Message message) throws Exception {
+        public Call sendUnlessEnded(Message message) throws Exception {
             try {
                 return send(message);
             } catch (ExecutionException ended) {
@@ -145,7 +151,7 @@ final class GrpcClient implements AutoCloseable {
         }
 
         /** Says that there are no more messages. */
-        Call finish() throws Exception {
+        public Call finish() throws Exception {
             stream.data(new DataFrame(stream.getId(), BufferUtil.EMPTY_BUFFER, true))
                     .get(10, TimeUnit.SECONDS);
             return this;
@@ -162,13 +168,13 @@ final class GrpcClient implements AutoCloseable {
             return reset.get(10, TimeUnit.SECONDS);
         }
 
-        void cancel() throws Exception {
+        public void cancel() throws Exception {
             stream.reset(new ResetFrame(stream.getId(), ErrorCode.CANCEL_STREAM_ERROR.code))
                     .get(10, TimeUnit.SECONDS);
         }
 
         @SuppressWarnings("unchecked") // the parser belongs to this very type
-        <M extends Message> M next(M type) throws InterruptedException, InvalidProtocolBufferException {
+        public <M extends Message> M next(M type) throws InterruptedException, InvalidProtocolBufferException {
             byte[] message = messages.poll(10, TimeUnit.SECONDS);
             if (message == null) {
                 throw new AssertionError("no message came; the end: " + end);
@@ -177,8 +183,18 @@ final class GrpcClient implements AutoCloseable {
         }
 
         /** The headers at the end, which have the status. */
-        HttpFields end() throws Exception {
+        public HttpFields end() throws Exception {
             return end.get(10, TimeUnit.SECONDS);
+        }
+
+        /** Completes with the headers at the end. */
+        public CompletableFuture<HttpFields> ended() {
+            return end;
+        }
+
+        /** Whether {@link #next} would not have to wait. */
+        public boolean hasMessage() {
+            return !messages.isEmpty();
         }
 
         int status() throws Exception {

@@ -34,6 +34,7 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
     private final Placer placer;
     private final Supervisor host;
     private final TestServer server;
+    private boolean runs;
     public final Set<String> halts = ConcurrentHashMap.newKeySet();
 
     public ProcessNode(Path output) {
@@ -59,6 +60,7 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
         node.replica().submit(Submission.of(enter), Duration.ofSeconds(30));
         agent.start(host);
         placer.start();
+        runs = true;
     }
 
     public static void await(BooleanSupplier condition) {
@@ -84,8 +86,10 @@ public final class ProcessNode implements AutoCloseable, ProcessService {
 
     @Override
     public void close() {
-        agent.close();
-        placer.close();
+        if (runs) {
+            agent.close();
+            placer.close();
+        }
         server.close();
         node.close();
     }

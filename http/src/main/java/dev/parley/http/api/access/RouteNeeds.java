@@ -58,11 +58,11 @@ final class RouteNeeds {
                         AccessKind.KEY,
                         KeyRange.prefix(PathKeys.prefixOfPath(rest))));
             case "/v1/kv", "/v1/export", "/v1/watch" -> List.of(Need.of(verb, AccessKind.KEY, range(request)));
-            case "/v1/bulk", "/v1/restore", "/v1/leases", "/v1/leases/<id>", "/v1/leases/<id>:keepalive" ->
-                List.of(new Need.Somewhere(verb, AccessKind.KEY));
-            case "/v1/watch/ws" -> List.of(new Need.Somewhere(Verb.READ, AccessKind.KEY));
+            case "/v1/bulk", "/v1/restore", "/v1/leases" -> List.of(new Need.Somewhere(verb, AccessKind.KEY));
+            // The owner of a lease needs no right to it, and may have got it with a lock, without any to keys.
+            case "/v1/leases/<id>", "/v1/leases/<id>:keepalive" -> List.of();
             // What these take depends on what they are about.
-            case "/v1/txn", "/v1/proof", "/v1/proof/consistency" -> List.of();
+            case "/v1/txn", "/v1/proof", "/v1/proof/consistency", "/v1/watch/ws" -> List.of();
             case "/v1/config", "/v1/config-diff", "/v1/config-history", "/v1/config-watch" ->
                 List.of(Need.of(verb, AccessKind.CONFIG, range(request)));
             case "/v1/config/<path>" -> List.of(Need.of(verb, AccessKind.CONFIG, PathKeys.ofPath(rest)));

@@ -20,6 +20,8 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.data.Bytes;
@@ -27,6 +29,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import java.time.Duration;
@@ -98,10 +101,13 @@ public final class LeaseResource implements Resource {
     private Answer get(Request request, String rest) {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(replica)) {
+            Caller caller = Caller.current();
+            if (!Access.ownsLease(read.view(), caller.user(), id(rest))) {
+                caller.require(new Need.Somewhere(Verb.READ, AccessKind.KEY));
+            }
             Optional<Lease> lease = Leases.find(read.view(), id(rest));
             // A refusal would tell of keys that the caller may not read.
-            if (lease.isEmpty()
-                    || !Caller.current().seesLease(read.view(), lease.get().id())) {
+            if (lease.isEmpty() || !caller.seesLease(read.view(), lease.get().id())) {
                 throw read.mark(Outcomes.noSuchLease(text(rest)));
             }
             JsonWriter json = new JsonWriter(256);
@@ -154,10 +160,17 @@ public final class LeaseResource implements Resource {
         json.object().name("id").text(Long.toString(lease.id()));
         json.name("ttl").text(Durations.format(lease.ttl()));
         json.name("remaining").text(Durations.format(lease.left()));
+        Caller caller = Caller.current();
+        List<Key> keys = Leases.keys(view, lease.id());
+        List<Key> shown = keys.stream()
+                .filter(key -> caller.may(Need.of(Verb.READ, AccessKind.KEY, key)))
+                .toList();
         json.name("keys").array();
-        for (Key key : Leases.keys(view, lease.id())) {
-            KeyJson.text(json, key);
+        shown.forEach(key -> KeyJson.text(json, key));
+        json.endArray();
+        if (shown.size() < keys.size()) {
+            json.name("filtered").bool(true);
         }
-        json.endArray().end();
+        json.end();
     }
 }

@@ -11,6 +11,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.MapView;
+import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -209,10 +210,16 @@ public final class Caller {
         return may(Need.of(Verb.READ, kind, name));
     }
 
-    /** Whether a lease may be shown: the user may read every key that ends with it. */
+    /**
+     * Whether a lease may be shown: to its owner and to those who manage all keys, or, when it belongs to nobody, to those who may read
+     * every key that ends with it. Of its keys they see those that they may read.
+     */
     public boolean seesLease(MapView view, long lease) {
-        return this == ANYBODY
-                || Leases.keys(view, lease).stream().allMatch(key -> may(Need.of(Verb.READ, AccessKind.KEY, key)));
+        if (may(Need.of(Verb.MANAGE, AccessKind.KEY, KeyRange.ALL))) {
+            return true;
+        }
+        return Access.ownerOfLease(view, lease).map(user::equals).orElseGet(() -> Leases.keys(view, lease).stream()
+                .allMatch(key -> may(Need.of(Verb.READ, AccessKind.KEY, key))));
     }
 
     public boolean may(Need need) {

@@ -1,6 +1,7 @@
 package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
@@ -12,6 +13,9 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.ClusterState;
@@ -57,6 +61,12 @@ public final class WatchResource implements Resource {
     }
 
     private Answer socket(Request request, String rest) {
+        // Each watch is judged when it is asked for. Those who could have none get no socket.
+        Caller caller = Caller.current();
+        Need ledgers = new Need.Somewhere(Verb.READ, AccessKind.LEDGER);
+        if (!caller.may(ledgers)) {
+            caller.require(new Need.Somewhere(Verb.READ, AccessKind.KEY));
+        }
         request.params(List.of());
         return Answer.socket(request, new WatchSocket(new WatchSocket.Parts(desk, request.id(), node)));
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.audit.AuditLevel;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.audit.AuditWriter.WhenFull;
+import dev.parley.http.server.GrpcClient;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
@@ -116,6 +117,26 @@ final class AuditTrailTest {
                 String core = secret.substring(secret.lastIndexOf('_') + 1);
                 assertFalse(places.toString().contains(core), () -> secret + " is in " + places);
             }
+        }
+    }
+
+    @Test
+    void aSnapshotOfTheEtcdApiIsWrittenDownWithOrWithoutAMessage() throws Exception {
+        String rpc = "etcdserverpb.Maintenance/Snapshot";
+        String route = "\"route\":\"/" + rpc + "\"";
+        try (AuditWriter audit = writer(Optional.of(AuditLevel.ALL), WhenFull.DROP);
+                EnforcedServer enforced = new EnforcedServer(EnforcedServer.leading(TestServer.start(audit)));
+                GrpcClient grpc = new GrpcClient(enforced.server().port())) {
+            enforced.server().post("/v3/maintenance/snapshot", "", enforced.root());
+            awaitLine("\"user\":\"ann\"", route, "\"objects\":[\"manage cluster\"],\"status\":200");
+            enforced.server().post("/v3/maintenance/snapshot", "");
+            awaitLine("\"user\":\"\"", route, "\"status\":400");
+            enforced.server().post("/v3/maintenance/snapshot", "{}", enforced.user("json", "read key *"));
+            awaitLine("\"user\":\"json\"", route, "\"objects\":[\"manage cluster\"],\"status\":403");
+            grpc.callAs(rpc, EnforcedServer.bare(enforced.user("grpc", "read key *")))
+                    .finish()
+                    .end();
+            awaitLine("\"user\":\"grpc\"", route, "\"objects\":[\"manage cluster\"],\"status\":403");
         }
     }
 

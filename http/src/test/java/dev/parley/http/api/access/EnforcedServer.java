@@ -10,15 +10,31 @@ import dev.parley.http.server.TestServer;
 
 /** A server that enforces rights, and an administrator who makes users. */
 final class EnforcedServer implements AutoCloseable {
-    private final TestServer server = TestServer.start();
+    private final TestServer server;
     private final String root;
 
     EnforcedServer() {
-        server.node().useNewestFormat();
-        server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}");
+        this(leading(TestServer.start()));
+    }
+
+    /** @param server whose node leads, or is about to */
+    EnforcedServer(TestServer server) {
+        this.server = server;
+        await().until(() ->
+                server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}").status() == 201);
         root = token("ann");
         assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
         await().until(() -> server.get("/v1/status").status() == 401);
+    }
+
+    static TestServer leading(TestServer server) {
+        server.node().useNewestFormat();
+        return server;
+    }
+
+    /** The token in a header of {@link #token}. */
+    static String bare(String header) {
+        return header.substring(header.lastIndexOf(' ') + 1);
     }
 
     TestServer server() {

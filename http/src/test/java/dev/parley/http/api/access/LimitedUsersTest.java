@@ -2,12 +2,15 @@ package dev.parley.http.api.access;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.TestServer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -153,6 +156,119 @@ final class LimitedUsersTest {
             403 POST /v1/ledgers/parley.audit-roots/entries {"key":"k","value":"v"}
             403 POST /v1/ledgers/hidden/entries {"key":"k","value":"v"}
             """);
+    }
+
+    @Test
+    void aLedgerIsLoadedByAUserWhoMayOnlyWrite() {
+        done("POST /v1/ledgers/source/entries {\"key\":\"k\",\"value\":\"v\"}");
+        done("POST /v1/ledgers/load-taken/entries {\"key\":\"hidden\",\"value\":\"hidden\"}");
+        TestServer server = enforced.server();
+        byte[] snapshot =
+                server.get("/v1/ledgers/source/snapshot", enforced.root()).bytes();
+        String user = user("loader", "write ledger load-*", "write ledger parley.*");
+        Function<String, HttpReply> load =
+                name -> server.send("PUT", "/v1/ledgers/" + name + "/snapshot", snapshot, user);
+        assertEquals(1, load.apply("load-new").json().path("restored").asInt());
+        assertEquals(
+                done("GET /v1/ledgers/source/root").get("root"),
+                done("GET /v1/ledgers/load-new/root").get("root"));
+        assertEquals(
+                403, enforced.send("GET /v1/ledgers/load-new/snapshot", user).status());
+        assertEquals(403, load.apply("elsewhere").status());
+        assertEquals(403, load.apply("parley.audit-roots").status());
+        HttpReply taken = load.apply("load-taken");
+        assertEquals(409, taken.status());
+        assertFalse(taken.body().contains("hidden"), taken::body);
+    }
+
+    @Test
+    void aConflictNamesOnlyPathsThatTheUserMayRead() {
+        done("PUT /v1/config/beside/hidden 1");
+        done("PUT /v1/config/rolled/hidden 1");
+        String stages = ",\"stages\":[{\"percent\":50,\"for\":\"1h\"}]";
+        String change = "{\"changes\":[{\"path\":\"%s\",\"value\":2}]%s}";
+        done("POST /v1/config-rollouts " + change.formatted("rolled/hidden", stages));
+        String user = user("conflicts", "write config beside", "write config rolled", "manage config rolled/*");
+        assertTable(user, """
+            409 PUT /v1/config/beside 1
+            409 POST /v1/config-releases %s
+            409 POST /v1/config-rollouts %s
+            409 PUT /v1/config/rolled 1
+            409 PUT /v1/config-schemas/rolled/ {}
+            """.formatted(change.formatted("beside", ""), change.formatted("beside", stages)));
+        enforced.role("conflicts", "write config *", "read config *");
+        for (String path : List.of("beside", "rolled")) {
+            HttpReply conflict = enforced.send("PUT /v1/config/" + path + " 1", user);
+            assertEquals(path + "/hidden", conflict.json().path("path").asText());
+        }
+    }
+
+    @Test
+    void theOwnerSeesALeaseWhateverIsTiedToIt() {
+        String owner = user("owner", "read key owner/*", "write key owner/*");
+        String lease = enforced.send("POST /v1/leases {\"ttl\":\"1h\"}", owner)
+                .json()
+                .path("id")
+                .asText();
+        String empty = enforced.send("POST /v1/leases {\"ttl\":\"1h\"}", owner)
+                .json()
+                .path("id")
+                .asText();
+        done("PUT /v1/kv/hidden-tied?lease=" + lease + " x");
+        assertTable(owner, """
+            201 PUT /v1/kv/owner/1?lease=%1$s x
+            200 GET /v1/leases/%1$s
+            200 GET /v1/leases
+            200 POST /v3/lease/timetolive {"ID":"%1$s"}
+            """.formatted(lease));
+        JsonNode shown = enforced.send("GET /v1/leases/" + lease, owner).json();
+        assertEquals("[\"owner/1\"] true", shown.path("keys") + " " + shown.path("filtered"));
+        assertEquals(
+                2, enforced.send("GET /v1/leases", owner).json().path("items").size());
+        assertEquals(
+                2,
+                enforced.send("POST /v3/lease/leases {}", owner)
+                        .json()
+                        .path("leases")
+                        .size());
+        JsonNode ofEtcd = enforced.send("POST /v3/lease/timetolive {\"ID\":\"" + lease + "\",\"keys\":true}", owner)
+                .json();
+        assertEquals("[\"" + base64("owner/1") + "\"]", ofEtcd.path("keys").toString());
+        assertTable(user("stranger", "read key stranger/*", "write key stranger/*"), """
+            403 PUT /v1/kv/stranger/1?lease=%1$s x
+            403 POST /v3/kv/put {"key":"%2$s","lease":"%1$s"}
+            404 GET /v1/leases/%1$s
+            403 POST /v3/lease/timetolive {"ID":"%1$s"}
+            """.formatted(
+                        empty, base64("stranger/1")));
+        assertTable(user("manager", "manage key *", "read key manager/*"), "200 GET /v1/leases/" + lease);
+    }
+
+    @Test
+    void theLeaseOfALockTakesNoRightToKeys() {
+        String holder = user("holder", "write lock holder");
+        String lease = enforced.send("POST /v1/locks/holder {\"owner\":\"a\",\"ttl\":\"1h\"}", holder)
+                .json()
+                .path("lease")
+                .asText();
+        assertTable(holder, """
+            200 GET /v1/leases/%1$s
+            200 POST /v3/lease/timetolive {"ID":"%1$s"}
+            200 POST /v1/leases/%1$s:keepalive
+            204 DELETE /v1/leases/%1$s
+            403 GET /v1/leases/%1$s
+            403 POST /v3/lease/timetolive {"ID":"%1$s"}
+            """.formatted(lease));
+    }
+
+    @Test
+    void aLockOfEtcdTakesTheRightToItsWholeQueue() {
+        String user = user("queue", "write key queue/*", "read key queue/4d2");
+        assertTable(user, """
+            200 POST /v3/lease/grant {"ID":"1234","TTL":"3600"}
+            403 POST /v3/lock/lock {"name":"%1$s","lease":"1234"}
+            403 POST /v3/election/campaign {"name":"%1$s","lease":"1234"}
+            """.formatted(base64("queue")));
     }
 
     @Test
