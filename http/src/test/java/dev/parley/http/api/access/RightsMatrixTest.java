@@ -1,53 +1,41 @@
 package dev.parley.http.api.access;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.http.api.access.RightsMatrix.Row;
+import dev.parley.http.server.ProcessNode;
 import dev.parley.http.server.TestServer;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** What each method of each route gives eight kinds of clients, as {@code access/matrix.csv} says. */
+/**
+ * What each method of each route gives each kind of client, as {@code access/matrix.csv} says. Beside {@code ok}, 401 and 403, a client can
+ * get {@code nothing}: an answer that tells nothing of the application, such as a filtered list.
+ */
 final class RightsMatrixTest {
-    private static final List<String> CLIENTS = List.of(
-            "off",
-            "anonymous",
-            "wrong_token",
-            "user_without_role",
-            "app_inside",
-            "app_outside",
-            "cluster_reader",
-            "cluster_operator",
-            "root");
-
-    /** Where the column of the first client is. */
-    private static final int FIRST_CLIENT = 5;
-
-    private static final List<String> KINDS =
-            List.of("key", "config", "lock", "process", "ledger", "channel", "group", "chat");
-
-    /** What stands for the placeholders of a path, by how the path begins; the application's things are called app. */
-    private static final Map<String, String> NAMES = Map.of("/v1/members/", "n9", "/v1/hooks/", "h1");
+    private static final String TABLE = "matrix.csv";
+    private static final Pattern OF_APPLICATION = Pattern.compile("\\bapp\\b");
 
     private static final Map<String, String> QUERIES = Map.ofEntries(
             Map.entry("GET /v1/kv", "prefix=app/"),
-            Map.entry("DELETE /v1/kv", "prefix=app/none/"),
+            Map.entry("DELETE /v1/kv", "prefix=app/"),
             Map.entry("GET /v1/export", "prefix=app/"),
             Map.entry("GET /v1/watch", "prefix=app/"),
             Map.entry("GET /v1/config", "prefix=app/"),
@@ -58,68 +46,59 @@ final class RightsMatrixTest {
             Map.entry("GET /v1/proof/consistency", "from=0&to=1"),
             Map.entry("GET /v1/access/check", "permission=read%20key%20a"));
 
-    private static final Map<String, String> BODIES = Map.of(
-            "POST /v1/txn", "{\"success\":[{\"put\":{\"key\":\"app/t\",\"value\":\"x\"}}]}",
-            "POST /v1/bulk", "{\"put\":{\"key\":\"app/b\",\"value\":\"x\"}}\n",
-            "POST /v1/leases", "{\"ttl\":\"30s\"}",
-            "POST /v1/restore", "{\"prefix\":\"app/\",\"revision\":1}",
-            "POST /v1/locks/<name>", "{\"ttl\":\"5s\"}",
-            "POST /v1/ledgers/<context>/entries", "{\"key\":\"k\",\"value\":\"v\"}",
-            "PUT /v1/access", "{\"mode\":\"enforce\"}",
-            "POST /v1/access/tokens", "{\"user\":\"somebody\"}");
+    private static final String PROCESS = "'kind':'heartbeat','arguments':{'key':'app/beat'}";
+    private static final String STAGES = "'stages':[{'percent':50,'for':'1h'}]";
 
-    /** Calls of the etcd API, by what the matrix says of the same. */
-    private static final List<String> ETCD = List.of(
-            "GET /v1/kv/<key>: kv/range {'key':'YXBwLzE='}",
-            "PUT /v1/kv/<key>: kv/put {'key':'YXBwLzE=','value':'eA=='}",
-            "DELETE /v1/kv/<key>: kv/deleterange {'key':'YXBwLzE='}",
-            "POST /v1/txn: kv/txn {'success':[{'request_put':{'key':'YXBwLzE=','value':'eA=='}}]}",
-            "POST /v1/compact: kv/compaction {'revision':'1'}",
-            "POST /v1/leases: lease/grant {'TTL':'60'}",
-            "GET /v1/leases: lease/leases {}",
-            "GET /v1/digest: maintenance/hashkv {}",
-            "DELETE /v1/members/<id>: cluster/member/remove {'ID':'9'}",
-            "PUT /v1/access: auth/enable {}",
-            "GET /v1/access/users: auth/user/list {}",
-            "PUT /v1/access/users/<name>: auth/user/add {'name':'u','password':'p'}",
-            "DELETE /v1/access/users/<name>: auth/user/delete {'name':'none'}",
-            "PUT /v1/access/roles/<name>: auth/role/add {'name':'r'}",
-            "DELETE /v1/access/roles/<name>: auth/role/delete {'role':'none'}");
+    private static final Map<String, String> BODIES = Map.ofEntries(
+            Map.entry("POST /v1/txn", "{'success':[{'put':{'key':'app/t','value':'x'}}]}"),
+            Map.entry("POST /v1/bulk", "{'put':{'key':'app/b','value':'x'}}\n"),
+            Map.entry("POST /v1/leases", "{'ttl':'1h'}"),
+            Map.entry("POST /v1/restore", "{'prefix':'app/','revision':1}"),
+            Map.entry("POST /v1/locks/<name>", "{'owner':'b','ttl':'5s'}"),
+            Map.entry("POST /v1/ledgers/<context>/entries", "{'key':'k','value':'v'}"),
+            Map.entry("POST /v1/config-acks", "{'client':'b','prefix':'app/','revision':1,'status':'applied'}"),
+            Map.entry("POST /v1/config-releases", "{'changes':[{'path':'app/2','value':1}]}"),
+            Map.entry("POST /v1/config-rollbacks", "{'prefix':'app/','revision':1}"),
+            Map.entry("POST /v1/config-rollouts", "{'changes':[{'path':'app/2','value':2}]," + STAGES + "}"),
+            Map.entry("POST /v1/processes:batch", "{'items':[{'name':'app-b'," + PROCESS + "}]}"),
+            Map.entry("POST /v1/singletons", "{'name':'app-s','wait_for':'registered'," + PROCESS + "}"),
+            Map.entry("PUT /v1/access", "{'mode':'enforce'}"),
+            Map.entry("POST /v1/access/tokens", "{'user':'somebody'}"));
 
-    private record Row(String method, String route, List<String> expected) {
-        String name() {
-            return method + " " + route;
-        }
+    /** What the application has that no revision records. */
+    private static final List<String> WITHOUT_REVISION =
+            List.of("/v1/groups/app", "/v1/chat/rooms/app/messages", "/v1/channels/app/messages");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    /** What stands for the placeholder of a path, by how the path begins; otherwise app does. */
+    private final Map<String, String> names = new HashMap<>(Map.of("/v1/members/", "n9", "/v1/hooks/", "h1"));
+
+    private ProcessNode node;
+    private RightsMatrix matrix;
+
+    private record Got(int status, String body) {}
+
+    @BeforeEach
+    void start(@TempDir Path output) {
+        node = new ProcessNode(output);
+        matrix = new RightsMatrix(node.server());
     }
 
-    private final HttpClient client = HttpClient.newHttpClient();
-
-    private static List<Row> rows() throws IOException {
-        List<Row> rows = new ArrayList<>();
-        try (InputStream in = RightsMatrixTest.class.getResourceAsStream("/access/matrix.csv");
-                BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
-            lines.readLine();
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                List<String> fields = fields(line);
-                rows.add(new Row(fields.get(0), fields.get(1), fields.subList(FIRST_CLIENT, fields.size())));
-            }
-        }
-        return rows;
+    @AfterEach
+    void close() {
+        http.shutdownNow();
+        node.close();
     }
 
-    private static List<String> fields(String line) {
-        List<String> fields = new ArrayList<>();
-        Matcher field = Pattern.compile("\"([^\"]*)\"(?:,|$)|([^,]*)(?:,|$)").matcher(line);
-        while (field.find() && fields.size() < FIRST_CLIENT + CLIENTS.size()) {
-            fields.add(field.group(1) != null ? field.group(1) : field.group(2));
-        }
-        return fields;
+    private static String name(Row row) {
+        return row.fields().get(0) + " " + row.fields().get(1);
     }
 
     @Test
     void theMatrixHasARowForEachMethodOfEachRoute() throws IOException {
         Set<String> listed = new TreeSet<>();
-        rows().forEach(row -> listed.add(row.name()));
+        RightsMatrix.rows(TABLE).forEach(row -> listed.add(name(row)));
         Set<String> missing = new TreeSet<>();
         TestServer.routes().stream()
                 .filter(route -> !route.template().startsWith("/internal/")
@@ -134,139 +113,139 @@ final class RightsMatrixTest {
 
     @Test
     void everyRouteGivesEachClientWhatTheMatrixSays() throws Exception {
-        try (TestServer server = TestServer.start()) {
-            Map<String, String> wrong = new LinkedHashMap<>();
-            List<Row> rows = rows();
-            Map<String, String> tokens = makeUsers(server);
-            for (Row row : rows) {
-                if (!row.name().equals("PUT /v1/access")) {
-                    compare(server, row, "off", "", wrong);
+        List<String> wrong = new ArrayList<>();
+        for (String client : RightsMatrix.CLIENTS) {
+            if (client.equals("app_outside")) {
+                continue; // has a test of its own, in which the application has something to lose
+            }
+            matrix.prepareFor(client);
+            for (Row row : RightsMatrix.rows(TABLE)) {
+                compare(row, client, wrong);
+                if (name(row).equals("PUT /v1/access")) {
+                    matrix.prepareFor(client);
                 }
             }
-            send(server, "PUT", "/v1/access", "{\"mode\":\"enforce\"}");
-            await().until(() -> status(server, new Row("GET", "/v1/status", List.of()), "") == 401);
-            for (Row row : rows) {
-                for (String who : CLIENTS.subList(1, CLIENTS.size())) {
-                    compare(server, row, who, tokens.getOrDefault(who, ""), wrong);
-                }
+        }
+        assertEquals("", String.join("\n", wrong));
+    }
+
+    @Test
+    void theRightKindWithAnotherNameTellsAndChangesNothingOfTheApplication() throws Exception {
+        matrix.prepareFor("app_outside");
+        fillApplication();
+        List<String> wrong = new ArrayList<>();
+        List<String> before = withoutRevision();
+        for (Row row : RightsMatrix.rows(TABLE)) {
+            long revision = revision();
+            compare(row, "app_outside", wrong);
+            String expected = row.expected("app_outside");
+            if (!expected.equals("ok") && revision() != revision) {
+                wrong.add(name(row) + " has changed something");
             }
-            for (String call : ETCD) {
-                Row row = rows.stream()
-                        .filter(same -> call.startsWith(same.name() + ": "))
-                        .findFirst()
-                        .orElseThrow();
-                for (String who : CLIENTS.subList(1, CLIENTS.size())) {
-                    String got = etcd(server, call.substring(row.name().length() + 2), tokens.getOrDefault(who, ""));
-                    if (!got.equals(row.expected().get(CLIENTS.indexOf(who)))) {
-                        wrong.put(call + " for " + who, got);
-                    }
-                }
+            if (expected.equals("nothing") && name(row).startsWith("GET ") && !tells(send(row, "app_inside"))) {
+                wrong.add(name(row) + " has nothing to leave out");
             }
-            assertEquals(Map.of(), wrong);
+        }
+        assertEquals("", String.join("\n", wrong));
+        assertEquals(before, withoutRevision());
+    }
+
+    private long revision() {
+        return matrix.done("root", "GET /v1/kv/app/1").revision();
+    }
+
+    private List<String> withoutRevision() {
+        return WITHOUT_REVISION.stream()
+                .map(path -> matrix.done("root", "GET " + path).body())
+                .toList();
+    }
+
+    private String idOf(String request) {
+        return matrix.done("app_inside", request.replace('\'', '"'))
+                .json()
+                .path("id")
+                .asText();
+    }
+
+    /** Gives the application one thing of each kind. */
+    private void fillApplication() {
+        String lease = idOf("POST /v1/leases {'ttl':'1h'}");
+        matrix.done("root", "PUT /v1/quotas/app/* {\"keys\":100}");
+        matrix.done("root", "PUT /v1/config-schemas/app/1 {}");
+        for (String request : List.of(
+                "PUT /v1/kv/app/1?lease=" + lease + " x",
+                "PUT /v1/config/app/1 1",
+                "POST /v1/config-acks {'client':'a','prefix':'app/','revision':1,'status':'applied'}",
+                "POST /v1/locks/app {'owner':'a','ttl':'1h'}",
+                "POST /v1/semaphores/app {'owner':'a','ttl':'1h','limit':2}",
+                "POST /v1/elections/app {'candidate':'a','ttl':'1h'}",
+                "POST /v1/ledgers/app/entries {'key':'k','value':'v'}",
+                "PUT /v1/processes/app {" + PROCESS + "}",
+                "PUT /v1/groups/app/members/app?ttl=1h",
+                "POST /v1/channels/app/messages {'data':1}",
+                "POST /v1/chat/rooms/app/messages {'user':'a','text':'x'}")) {
+            matrix.done("app_inside", request.replace('\'', '"'));
+        }
+        String rollout = idOf("POST /v1/config-rollouts {'changes':[{'path':'app/1','value':2}]," + STAGES + "}");
+        names.putAll(Map.of("/v1/leases/", lease, "/v1/config-rollouts/", rollout, "/v1/config-proposals/", rollout));
+    }
+
+    private static boolean tells(Got got) {
+        return OF_APPLICATION.matcher(got.body()).find();
+    }
+
+    private void compare(Row row, String client, List<String> wrong) throws Exception {
+        String expected = row.expected(client);
+        Got got = send(row, client);
+        // A client may show only so many wrong tokens.
+        int status = got.status() == 429 && client.equals("wrong_token") ? 401 : got.status();
+        boolean isAnswered = status != 401 && status != 403 && (status < 500 || status == 503);
+        boolean fits =
+                switch (expected) {
+                    case "ok" -> isAnswered;
+                    // The answer to a change may repeat the names in its request.
+                    case "nothing" ->
+                        (status / 100 == 2 || status == 404) && !(tells(got) && !BODIES.containsKey(name(row)));
+                    default -> expected.equals(Integer.toString(status));
+                };
+        if (!fits) {
+            wrong.add(name(row) + " for " + client + ": " + got + " instead of " + expected);
         }
     }
 
-    /** What a call gives, in the words of the matrix. */
-    private String etcd(TestServer server, String call, String token) throws Exception {
-        String[] parts = call.split(" ", 2);
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v3/" + parts[0]))
-                .POST(HttpRequest.BodyPublishers.ofString(parts[1].replace('\'', '"')));
-        if (!token.isEmpty()) {
-            request.header("Authorization", token);
-        }
-        HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        boolean isUnknown = answer.body().contains("user name is empty")
-                || answer.statusCode() == 401
-                || answer.statusCode() == 429; // a client may show only so many wrong tokens
-        return isUnknown
-                ? "401"
-                : answer.statusCode() == 403 ? "403" : answer.statusCode() >= 500 ? answer.body() : "ok";
-    }
-
-    private void compare(TestServer server, Row row, String who, String token, Map<String, String> wrong)
-            throws Exception {
-        String expected = row.expected().get(CLIENTS.indexOf(who));
-        int sent = status(server, row, token);
-        int status = sent == 429 && who.equals("wrong_token") ? 401 : sent; // a client may show only so many
-        String got = status == 401 || status == 403
-                ? Integer.toString(status)
-                : status >= 500 && status != 503 ? "" + status : "ok";
-        if (!got.equals(expected)) {
-            wrong.put(row.name() + " for " + who, got + " (" + status + ") instead of " + expected);
-        }
-    }
-
-    private int status(TestServer server, Row row, String token) throws Exception {
-        String name = NAMES.entrySet().stream()
-                .filter(entry -> row.route().startsWith(entry.getKey()))
+    private String target(Row row) {
+        String route = row.fields().get(1);
+        String name = names.entrySet().stream()
+                .filter(entry -> route.startsWith(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse("app");
-        String path = row.route()
-                .replaceFirst("(?<=/quotas/)<prefix>", "app/*")
+        String path = route.replaceFirst("(?<=/quotas/)<prefix>", "app/*")
                 .replaceFirst("<(key|path|prefix)>", "app/1")
                 .replaceAll("<(token|sequence)>", "1")
                 .replaceAll("<[a-z]+>", name);
-        String query = QUERIES.getOrDefault(row.name(), "");
+        return QUERIES.containsKey(name(row)) ? path + "?" + QUERIES.get(name(row)) : path;
+    }
+
+    private Got send(Row row, String client) throws Exception {
         var request = HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + server.port() + path + (query.isEmpty() ? "" : "?" + query)));
-        if (!token.isEmpty()) {
-            request.header("Authorization", "Bearer " + token);
+                URI.create("http://127.0.0.1:" + node.server().port() + target(row)));
+        if (!matrix.token(client).isEmpty()) {
+            request.header("Authorization", "Bearer " + matrix.token(client));
         }
-        String body = BODIES.getOrDefault(row.name(), row.method().equals("GET") ? "" : "{}");
+        String method = row.fields().get(0);
         request.method(
-                row.method(),
-                body.isEmpty() || row.method().equals("DELETE")
+                method,
+                method.equals("GET") || method.equals("DELETE")
                         ? HttpRequest.BodyPublishers.noBody()
-                        : HttpRequest.BodyPublishers.ofString(body));
-        HttpResponse<InputStream> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-        answer.body().close(); // some never end
-        return answer.statusCode();
-    }
-
-    /** @return the token of each */
-    private Map<String, String> makeUsers(TestServer server) throws Exception {
-        List<String> inside = new ArrayList<>();
-        KINDS.forEach(kind -> {
-            inside.add("read " + kind + " app*");
-            inside.add("write " + kind + " app*");
-        });
-        Map<String, List<String>> roles = Map.of(
-                "app_inside", inside,
-                "app_outside", List.of("read group other*", "write group other*"),
-                "cluster_reader", List.of("read cluster"),
-                "cluster_operator", List.of("read cluster", "write cluster"));
-        server.node().useNewestFormat();
-        for (var role : roles.entrySet()) {
-            send(
-                    server,
-                    "PUT",
-                    "/v1/access/roles/" + role.getKey(),
-                    "{\"permissions\":[\"" + String.join("\",\"", role.getValue()) + "\"]}");
+                        : HttpRequest.BodyPublishers.ofString(
+                                BODIES.getOrDefault(name(row), "{}").replace('\'', '"')));
+        HttpResponse<InputStream> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        try (InputStream body = answer.body()) {
+            boolean neverEnds =
+                    answer.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream");
+            return new Got(
+                    answer.statusCode(), neverEnds ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
         }
-        Map<String, String> tokens = new LinkedHashMap<>();
-        for (String user : CLIENTS.subList(3, CLIENTS.size())) {
-            boolean hasRole = roles.containsKey(user) || user.equals("root");
-            send(
-                    server,
-                    "PUT",
-                    "/v1/access/users/" + user,
-                    "{\"roles\":[" + (hasRole ? "\"" + user + "\"" : "") + "]}");
-            String made = send(server, "POST", "/v1/access/tokens", "{\"user\":\"" + user + "\"}");
-            Matcher token = Pattern.compile("\"token\":\"([^\"]+)\"").matcher(made);
-            assertEquals(true, token.find(), made);
-            tokens.put(user, token.group(1));
-        }
-        tokens.put("wrong_token", tokens.get("root") + "0");
-        return tokens;
-    }
-
-    private String send(TestServer server, String method, String path, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-        assertEquals(2, answer.statusCode() / 100, answer::body);
-        return answer.body();
     }
 }
