@@ -44,14 +44,19 @@ final class OpenAnswers {
 
     /** @return forgets it */
     Runnable add(Caller caller, Runnable end) {
-        Open open = new Open(caller, end);
-        all.add(open);
-        endIfForbidden(open); // the right may have been withdrawn since it was asked for
+        Open open = begin(caller, end);
         return () -> all.remove(open);
     }
 
+    private Open begin(Caller caller, Runnable end) {
+        Open open = new Open(caller, end);
+        all.add(open);
+        endIfForbidden(open); // the right may have been withdrawn since it was asked for
+        return open;
+    }
+
     Answer.Stream guard(Caller caller, Answer.Stream stream, Runnable end) {
-        Runnable forget = add(caller, end);
+        Open open = begin(caller, end);
         return new Answer.Stream() {
             @Override
             public void writeTo(OutputStream out) throws IOException {
@@ -66,8 +71,17 @@ final class OpenAnswers {
                 return run(() -> stream.writeNext(out, again));
             }
 
-            /** A stream may be written by another thread than the one that served the request. */
+            /** An answer either ends by itself or is cut off, never both: whoever takes it from the open ones decides. */
             private boolean run(Writing writing) throws IOException {
+                boolean more = onBehalf(writing);
+                if (!more && !all.remove(open)) {
+                    throw new IOException("a right was withdrawn");
+                }
+                return more;
+            }
+
+            /** A stream may be written by another thread than the one that served the request. */
+            private boolean onBehalf(Writing writing) throws IOException {
                 try {
                     return caller.onBehalf(() -> {
                                 try {
@@ -84,7 +98,7 @@ final class OpenAnswers {
 
             @Override
             public void close() {
-                forget.run();
+                all.remove(open);
                 stream.close();
             }
         };
