@@ -158,6 +158,9 @@ public final class EtcdFailure extends RuntimeException {
         if (problem.type() == ProblemType.AUDIT_LOG_FULL) {
             return of(Code.UNAVAILABLE, problem.detail()).passes();
         }
+        if (problem.type() == ProblemType.NOT_READY) {
+            return of(Refusal.NOT_READY); // so that clients turn to another node
+        }
         return switch (problem.type().status()) {
             case 401 -> invalid("user name is empty");
             case 403 -> denied();

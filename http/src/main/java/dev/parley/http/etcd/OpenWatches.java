@@ -69,26 +69,40 @@ final class OpenWatches {
     /** @return the answer to the client */
     WatchResponse open(WatchCreateRequest request) {
         long newest = newestRevision();
+        Caller caller = Caller.current();
+        Runnable right;
         try {
-            Caller.current().require(Need.of(Verb.READ, AccessKind.KEY, OpenWatch.range(request)));
+            right = caller.hold(Need.of(Verb.READ, AccessKind.KEY, OpenWatch.range(request)));
         } catch (Problem denied) {
             return messages.refused(EtcdFailure.of(denied).asReason(), newest);
         }
-        if (request.getWatchId() != 0 && byId.containsKey(request.getWatchId())) {
-            return messages.refused("mvcc: duplicate watch ID provided on the WatchStream", newest);
+        Optional<String> fault = faultOf(request);
+        if (fault.isPresent()) {
+            right.run();
+            return messages.refused(fault.get(), newest);
         }
-        if (OpenWatch.range(request).isEmpty()) {
-            return messages.refused("mvcc: watcher range is empty", newest);
-        }
-        Runnable giveBack;
+        Runnable share;
         try {
-            giveBack = Caller.current().take(UserLimit.WATCHES);
+            share = caller.take(UserLimit.WATCHES);
         } catch (Problem tooMany) {
+            right.run();
             return messages.refused(tooMany.detail(), newest);
         }
+        Runnable giveBack = () -> {
+            share.run();
+            right.run();
+        };
         long id = request.getWatchId() != 0 ? request.getWatchId() : freeId();
         byId.put(id, new OpenWatch(id, request, newest, nanos.getAsLong(), giveBack));
         return messages.created(id, newest);
+    }
+
+    /** In the words of etcd. */
+    private Optional<String> faultOf(WatchCreateRequest request) {
+        if (request.getWatchId() != 0 && byId.containsKey(request.getWatchId())) {
+            return Optional.of("mvcc: duplicate watch ID provided on the WatchStream");
+        }
+        return OpenWatch.range(request).isEmpty() ? Optional.of("mvcc: watcher range is empty") : Optional.empty();
     }
 
     private long freeId() {

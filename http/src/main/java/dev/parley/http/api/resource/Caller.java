@@ -13,10 +13,13 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Who asks for something. What a request is found to take is remembered, so that an answer that lasts can end when the user may no longer
@@ -53,6 +56,9 @@ public final class Caller {
     private final String address;
     private final Trail trail;
     private final CopyOnWriteArrayList<Need> needs = new CopyOnWriteArrayList<>();
+
+    /** See {@link #hold}. Two watches may take the same right, so each has a key of its own. */
+    private final Map<Object, Need> held = new ConcurrentHashMap<>();
 
     private Caller(String user, Judge judge) {
         this(user, "", () -> true, 0, judge, judge.basis(), Trail.NONE);
@@ -192,10 +198,31 @@ public final class Caller {
         trail.about(need);
         Optional<Permission> missing = judge.missing(user, need, true);
         if (missing.isPresent()) {
-            trail.refused();
+            trail.refused(need);
             throw refusal(missing.get());
         }
         needs.addIfAbsent(need);
+    }
+
+    /**
+     * As {@link #require}, for one of the watches that come and go on a stream.
+     *
+     * @return to be run at the end of the watch, after which the stream does not depend on the right any more; may be run twice
+     */
+    public Runnable hold(Need need) {
+        if (this == ANYBODY) {
+            return () -> {};
+        }
+        Object watch = new Object();
+        held.put(watch, need); // first, so that whoever withdraws the right from now on finds it
+        Optional<Permission> missing = judge.missing(user, need, true);
+        if (missing.isPresent()) {
+            held.remove(watch);
+            trail.refusedPart(need);
+            throw refusal(missing.get());
+        }
+        trail.about(need);
+        return () -> held.remove(watch);
     }
 
     private Problem refusal(Permission missing) {
@@ -233,12 +260,13 @@ public final class Caller {
         }
     }
 
-    /** Whether the user is still known, and has every right that was {@linkplain #require required}. */
+    /** Whether the user is still known, and has every right that was {@linkplain #require required} or is {@linkplain #hold held}. */
     public boolean isStillAllowed() {
         boolean nothingChanged = endsAtMillis == 0 && judge.basis() == firstBasis;
         return nothingChanged
                 || isKnown()
-                        && needs.stream().allMatch(need -> judge.missing(user, need, false)
-                                .isEmpty());
+                        && Stream.concat(needs.stream(), held.values().stream())
+                                .allMatch(
+                                        need -> judge.missing(user, need, false).isEmpty());
     }
 }

@@ -97,6 +97,25 @@ public final class Trail {
         }
     }
 
+    /** As {@link #refused()}; on a WebSocket, whose request is over, as {@link #refusedPart}. */
+    public void refused(Need need) {
+        boolean isOver;
+        synchronized (this) {
+            refused();
+            isOver = hasEnded;
+        }
+        if (isOver) {
+            refusedPart(need);
+        }
+    }
+
+    /** One message of a stream was refused. That is a line of its own, because the stream may go on for days. May wait for the disk. */
+    public void refusedPart(Need need) {
+        if (this != NONE) {
+            log.add(entry(List.of(need), false, 403));
+        }
+    }
+
     /** @param reached the revision of the state after a command */
     public synchronized void reached(long reached) {
         if (this != NONE) {
@@ -143,21 +162,25 @@ public final class Trail {
     }
 
     private synchronized AuditEntry.Answered entry(int status) {
+        return entry(needs, isCut, status);
+    }
+
+    private synchronized AuditEntry.Answered entry(List<Need> about, boolean isMore, int status) {
         return new AuditEntry.Answered(
                 epochMillis.getAsLong(),
                 user,
                 from.address(),
                 from.method(),
                 route,
-                objects(),
-                isCut,
+                objects(about),
+                isMore,
                 status,
                 revision,
                 from.requestId());
     }
 
     /** What is known by name says more than that there is something. */
-    private List<String> objects() {
+    private static List<String> objects(List<Need> needs) {
         List<String> named = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (Need need : needs) {

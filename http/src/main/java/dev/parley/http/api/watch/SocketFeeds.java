@@ -1,7 +1,6 @@
 package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
-import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.WatchedRange;
@@ -22,6 +21,7 @@ import dev.parley.store.watch.Watch.Filter;
 import dev.parley.store.watch.WatchCursor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reads what a client of a WebSocket wants to watch: keys, or with {@code ledger} the entries of one. */
 final class SocketFeeds {
@@ -33,15 +33,21 @@ final class SocketFeeds {
 
     record Opened(WatchedRange range, WatchFeed feed) {}
 
-    /** @throws Problem when it is malformed, or cannot be had */
-    static Opened open(JsonObject body, Replica replica) {
-        return body.has("ledger") ? ledger(body.only(LEDGER_FIELDS), replica) : keys(body, replica);
+    /** @param open throws a {@link Problem} when the rest of the request is malformed, or it cannot be had */
+    record Wanted(Need need, Supplier<Opened> open) {}
+
+    /** @throws Problem when it is malformed */
+    static Wanted read(JsonObject body, Replica replica) {
+        if (body.has("ledger")) {
+            String ledger = body.only(LEDGER_FIELDS).requiredText("ledger");
+            ResourceNames.requireNameField(body.pointer("ledger"), ledger);
+            return new Wanted(Need.of(Verb.READ, AccessKind.LEDGER, ledger), () -> ledger(ledger, body, replica));
+        }
+        WatchedRange range = WatchedRange.of(body);
+        return new Wanted(Need.of(Verb.READ, AccessKind.KEY, range.range()), () -> keys(range, body, replica));
     }
 
-    private static Opened ledger(JsonObject body, Replica replica) {
-        String ledger = body.requiredText("ledger");
-        ResourceNames.requireNameField(body.pointer("ledger"), ledger);
-        Caller.current().require(Need.of(Verb.READ, AccessKind.LEDGER, ledger));
+    private static Opened ledger(String ledger, JsonObject body, Replica replica) {
         Optional<Key> key = body.text("key").map(text -> PathKeys.ofField(body.pointer("key"), text));
         boolean base64 = body.flag("base64");
         Optional<Long> from = body.number("from", 0, Numbers.MAX);
@@ -50,9 +56,7 @@ final class SocketFeeds {
         }
     }
 
-    private static Opened keys(JsonObject body, Replica replica) {
-        WatchedRange range = WatchedRange.of(body);
-        Caller.current().require(Need.of(Verb.READ, AccessKind.KEY, range.range()));
+    private static Opened keys(WatchedRange range, JsonObject body, Replica replica) {
         Watch watch = new Watch(
                 range.range(), body.text("filter").map(WatchResource::filter).orElse(Filter.ALL));
         WatchEvents events =

@@ -1,5 +1,6 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
@@ -143,7 +144,18 @@ final class WatchSocket implements WebSocketHandler {
         if (open.containsKey(id)) {
             throw Problem.field(body.pointer("id"), "This id is in use on this connection; its watch goes on.");
         }
-        SocketFeeds.Opened wanted = SocketFeeds.open(body, parts.replica());
+        SocketFeeds.Wanted wanted = SocketFeeds.read(body, parts.replica());
+        Runnable right = Caller.current().hold(wanted.need());
+        try {
+            begin(id, wanted.open().get(), right);
+        } catch (Problem refused) {
+            right.run();
+            throw refused;
+        }
+    }
+
+    /** @param right runs when the watch has ended */
+    private void begin(WatchId id, SocketFeeds.Opened wanted, Runnable right) {
         AtomicBoolean over = new AtomicBoolean();
         Watcher watcher = parts.desk()
                 .watches()
@@ -153,7 +165,10 @@ final class WatchSocket implements WebSocketHandler {
                         wanted.feed(),
                         parts.ambient().epochMillis().getAsLong(),
                         over::get);
-        SocketWatch opened = new SocketWatch(parts, id, watcher, over, this::send, this::gone);
+        SocketWatch opened = new SocketWatch(parts, id, watcher, over, this::send, (same, problem) -> {
+            right.run();
+            gone(same, problem);
+        });
         open.put(id, opened);
         Thread.ofVirtual().name("parley-watch").start(opened);
         if (ended.get()) {

@@ -12,12 +12,16 @@ import dev.parley.http.server.GrpcClient;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +51,36 @@ final class AuditTrailTest {
     private static String basic(String user, String password) {
         byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
         return "Authorization: Basic " + Base64.getEncoder().encodeToString(both);
+    }
+
+    @Test
+    void whatIsRefusedOnAnOpenStreamIsKeptAtOnce() {
+        try (AuditWriter audit = writer(Optional.empty(), WhenFull.DROP);
+                EnforcedServer enforced = new EnforcedServer(EnforcedServer.leading(TestServer.start(audit)));
+                HttpClient client = HttpClient.newHttpClient()) {
+            String[] token = enforced.user("orders", "read key orders/*", "read chat lobby")
+                    .split(": ", 2);
+            Map.of(
+                            "/v1/watch/ws", "{\"create\":{\"id\":1,\"key\":\"prices\"}}",
+                            "/v3/watch", "{\"create_request\":{\"key\":\"YQ==\"}}",
+                            "/v1/chat/rooms/lobby/ws?user=a", "{\"type\":\"message\",\"text\":\"refused\"}")
+                    .forEach((path, message) -> client.newWebSocketBuilder()
+                            .header(token[0], token[1])
+                            .buildAsync(
+                                    URI.create("ws://127.0.0.1:"
+                                            + enforced.server().port() + path),
+                                    new WebSocket.Listener() {})
+                            .join()
+                            .sendText(message, true)
+                            .join());
+            try {
+                for (String right : List.of("read key prices", "read key a", "write chat lobby")) {
+                    awaitLine("\"user\":\"orders\"", "\"objects\":[\"" + right + "\"],\"status\":403");
+                }
+            } finally {
+                client.shutdownNow();
+            }
+        }
     }
 
     @Test

@@ -309,6 +309,27 @@ final class OpenStreamsTest {
     }
 
     @Test
+    void aStreamDoesNotDependOnTheRightToAWatchThatHasEnded() throws Exception {
+        enforced.role("orders", "read key orders/*", "read key a");
+        Socket ours = new Socket("/v1/watch/ws");
+        ours.send("{\"create\":{\"id\":1,\"prefix\":\"orders/\"}}").expect("\"created\"");
+        ours.send("{\"create\":{\"id\":2,\"key\":\"a\"}}").expect("\"created\"");
+        ours.send("{\"cancel\":{\"id\":2}}").expect("\"cancelled\"");
+        Socket etcds = new Socket("/v3/watch").send(CREATE).expect("\"created\"");
+        etcds.send("{\"create_request\":{\"key\":\"YQ==\",\"watch_id\":\"7\"}}").expect("\"created\"");
+        etcds.send("{\"cancel_request\":{\"watch_id\":\"7\"}}").expect("\"canceled\"");
+        Socket witness = new Socket("/v1/watch/ws")
+                .send("{\"create\":{\"id\":1,\"key\":\"a\"}}")
+                .expect("\"created\"");
+
+        enforced.role("orders", "read key orders/*");
+        await().atMost(SOON).until(witness.ended::isDone);
+        enforced.done("PUT /v1/kv/orders/later shown");
+        ours.expect("shown");
+        etcds.expect("c2hvd24=");
+    }
+
+    @Test
     void aWatchOfALedgerOnASocketTakesNoRightToKeys() throws Exception {
         enforced.role("orders", "read ledger books");
         Socket socket = new Socket("/v1/watch/ws");
