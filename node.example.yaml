@@ -81,6 +81,12 @@
   # Accept, prefer or require, PARLEY_TLS_MODE
   #mode: accept
 
+  # With required, the node serves only clients that show a certificate of an authority in clients-ca.pem or
+  # nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require. A certificate does not stand
+  # for a user.
+  # Optional or required, PARLEY_TLS_CLIENT_CERTIFICATES
+  #client-certificates: optional
+
 #audit:
   # Which requests are written to <data>/audit/audit.log: changes of rights, configuration, processes, hooks and
   # members; all writes; or all. Refused ones always are. Without it: changes, and nothing while the cluster has

@@ -13,6 +13,7 @@ import dev.parley.http.cli.output.Listing;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
+import dev.parley.http.node.config.TlsSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -288,7 +289,7 @@ final class UserCommands {
             return headers;
         }
 
-        /** Of the cluster. The configuration of the node also says where it is, and whom its certificate is from. */
+        /** Of the cluster. The configuration of the node also says where it is, whom its certificate is from, and which one to show. */
         private String findSecret() {
             boolean inFile = !secretFile.toString().isEmpty();
             if (config.toString().isEmpty()) {
@@ -303,7 +304,10 @@ final class UserCommands {
             }
             NodeConfig node = NodeConfig.from(sources);
             endpoint.otherwise(
-                    node.urlsHere(), node.tls().map(tls -> tls.directory().resolve(NodeCertificates.NODES_FILE)));
+                    node.urlsHere(),
+                    node.tls().map(tls -> tls.directory().resolve(NodeCertificates.NODES_FILE)),
+                    node.tls().filter(TlsSettings::requiresClientCertificates).map(tls -> tls.directory()
+                            .resolve(NodeCertificates.SELF_FILE)));
             return DevCommand.secret(node);
         }
 

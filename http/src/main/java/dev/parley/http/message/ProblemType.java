@@ -17,6 +17,7 @@ public enum ProblemType {
     REVISION_ABOVE_NEWEST(400, "revision-above-newest", "The revision does not exist yet"),
     MISDIRECTED_REQUEST(421, "misdirected-request", "The node does not know this name as its own"),
     UNAUTHENTICATED(401, "unauthenticated", "Nobody has said who asks"),
+    CERTIFICATE_REQUIRED(403, "certificate-required", "The client must show a certificate"),
     ORIGIN_NOT_ALLOWED(403, "origin-not-allowed", "Cross-origin access is not allowed"),
     SENT_BY_HOOK(403, "sent-by-hook", "Hooks may not call a node"),
     WRONG_SECRET(403, "wrong-secret", "Only nodes of the cluster may ask this"),

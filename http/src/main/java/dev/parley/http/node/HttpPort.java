@@ -5,6 +5,7 @@ import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.TlsSettings;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.server.AddressUnavailable;
@@ -40,7 +41,10 @@ record HttpPort(NodeConfig config, String version) {
                 .withHookHosts(config.http().allowedHookHosts())
                 .withEtcdPort(config.http().etcdPort())
                 .withHosts(hosts())
-                .withTls(cluster.tls());
+                .withTls(cluster.tls())
+                .withClientCertificatesRequired(config.tls()
+                        .filter(TlsSettings::requiresClientCertificates)
+                        .isPresent());
         try {
             return ParleyHttp.listen(http, services, audit, mark);
         } catch (AddressUnavailable unavailable) {

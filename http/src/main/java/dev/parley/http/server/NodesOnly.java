@@ -37,7 +37,8 @@ final class NodesOnly extends Handler.Abstract.NonBlocking {
         return true;
     }
 
-    private static X509Certificate[] shown(Request request) {
+    /** The certificates of the other side of the connection, its own first; empty when it has shown none. */
+    static X509Certificate[] shown(Request request) {
         EndPoint.SslSessionData session =
                 request.getConnectionMetaData().getConnection().getEndPoint().getSslSessionData();
         return session == null || session.peerCertificates() == null

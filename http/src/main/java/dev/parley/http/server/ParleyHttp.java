@@ -17,6 +17,8 @@ import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.util.JavalinBindException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -123,9 +125,13 @@ public final class ParleyHttp implements AutoCloseable {
         ServerErrors errors = new ServerErrors(problems, writer, ids);
         GrpcHandler grpc =
                 new GrpcHandler(access, Routes.etcd(config, forCallers, watches, access), hosts, heap, meters);
-        Handler everything = config.tls()
-                .<Handler>map(tls -> new Everything(new NodesOnly(tls, errors), handler, grpc))
-                .orElseGet(() -> new Everything(handler, grpc));
+        List<Handler> handlers = new ArrayList<>();
+        config.tls()
+                .filter(tls -> config.requiresClientCertificates())
+                .ifPresent(tls -> handlers.add(new CertifiedOnly(tls, errors, environment.nanos())));
+        config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
+        handlers.addAll(List.of(handler, grpc));
+        Handler everything = new Everything(handlers);
         config.tls()
                 .ifPresent(tls ->
                         meters.certificate(() -> tls.certificates().self().expiry(), environment.epochMillis()));
@@ -180,7 +186,7 @@ public final class ParleyHttp implements AutoCloseable {
 
     /** Where Javalin appends its layer, which is never reached. */
     private static final class Everything extends Handler.Sequence {
-        Everything(Handler... handlers) {
+        Everything(List<Handler> handlers) {
             super(handlers);
         }
 

@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.HttpVersion;
@@ -26,6 +28,7 @@ import org.eclipse.jetty.http2.frames.ResetFrame;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /** One connection by which calls of gRPC are made. */
 public final class GrpcClient implements AutoCloseable {
@@ -38,6 +41,25 @@ public final class GrpcClient implements AutoCloseable {
         client.setInitialStreamRecvWindow(64 << 10); // as that of most clients
         client.start();
         session = client.connect(new InetSocketAddress("127.0.0.1", port), new Session.Listener() {})
+                .get(10, TimeUnit.SECONDS);
+    }
+
+    /** Over TLS. */
+    GrpcClient(int port, SSLContext context) throws Exception {
+        address = "https://127.0.0.1:" + port;
+        // Jetty's own negotiation takes another library.
+        var tls = new SslContextFactory.Client() {
+            @Override
+            public SSLParameters customize(SSLParameters parameters) {
+                parameters.setApplicationProtocols(new String[] {"h2"});
+                return super.customize(parameters);
+            }
+        };
+        tls.setSslContext(context);
+        client.addBean(tls);
+        client.setUseALPN(false);
+        client.start();
+        session = client.connect(tls, new InetSocketAddress("127.0.0.1", port), new Session.Listener() {})
                 .get(10, TimeUnit.SECONDS);
     }
 

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param etcdPort another port to listen on
  * @param hosts the names that clients may use for this node
  * @param tls empty: every port takes plain text only
+ * @param requiresClientCertificates whether a node with TLS refuses clients that show none
  */
 public record HttpConfig(
         String address,
@@ -37,7 +38,8 @@ public record HttpConfig(
         long heapBytes,
         Optional<Integer> etcdPort,
         Hosts hosts,
-        Optional<NodeTls> tls) {
+        Optional<NodeTls> tls,
+        boolean requiresClientCertificates) {
     /**
      * Names of this node, beside those of the members and of this machine.
      *
@@ -73,35 +75,40 @@ public record HttpConfig(
                 HeapShare.bytesOfThisHeap(),
                 Optional.empty(),
                 new Hosts(List.of(), true),
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     public HttpConfig withLimits(RequestLimits other) {
-        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls);
+        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, requiresClientCertificates);
     }
 
     public HttpConfig withSilenceMax(Duration other) {
-        return with(limits, other, hookHosts, heapBytes, etcdPort, hosts, tls);
+        return with(limits, other, hookHosts, heapBytes, etcdPort, hosts, tls, requiresClientCertificates);
     }
 
     public HttpConfig withHookHosts(List<String> other) {
-        return with(limits, silenceMax, other, heapBytes, etcdPort, hosts, tls);
+        return with(limits, silenceMax, other, heapBytes, etcdPort, hosts, tls, requiresClientCertificates);
     }
 
     public HttpConfig withHeapBytes(long other) {
-        return with(limits, silenceMax, hookHosts, other, etcdPort, hosts, tls);
+        return with(limits, silenceMax, hookHosts, other, etcdPort, hosts, tls, requiresClientCertificates);
     }
 
     public HttpConfig withEtcdPort(Optional<Integer> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, other, hosts, tls);
+        return with(limits, silenceMax, hookHosts, heapBytes, other, hosts, tls, requiresClientCertificates);
     }
 
     public HttpConfig withHosts(Hosts other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, tls);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, tls, requiresClientCertificates);
     }
 
     public HttpConfig withTls(Optional<NodeTls> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, other);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, other, requiresClientCertificates);
+    }
+
+    public HttpConfig withClientCertificatesRequired(boolean other) {
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, other);
     }
 
     private HttpConfig with(
@@ -111,7 +118,8 @@ public record HttpConfig(
             long newBytes,
             Optional<Integer> newPort,
             Hosts newHosts,
-            Optional<NodeTls> newTls) {
+            Optional<NodeTls> newTls,
+            boolean newRequirement) {
         return new HttpConfig(
                 address,
                 port,
@@ -125,6 +133,7 @@ public record HttpConfig(
                 newBytes,
                 newPort,
                 newHosts,
-                newTls);
+                newTls,
+                newRequirement);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.tls.ClientTls;
+import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.node.NodeIdentity;
@@ -76,7 +77,8 @@ public final class SecureNodes {
      */
     public void enforce(String url, String secret) {
         try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(ClientTls.context(Optional.of(authority), Optional.empty()))
+                .sslContext(ClientTls.context(
+                        Optional.of(authority), Optional.of(certificates.resolve(NodeCertificates.SELF_FILE))))
                 .build()) {
             String proof = InternalAnswers.headerOf(secret);
             if (!Files.exists(access)) {

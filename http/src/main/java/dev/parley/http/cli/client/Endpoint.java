@@ -45,6 +45,7 @@ public final class Endpoint {
 
     private String usualUrls = NodeUrl.DEFAULT;
     private Optional<Path> usualAuthorities = Optional.empty();
+    private Optional<Path> usualCertificate = Optional.empty();
 
     public static Endpoint at(String url) {
         var endpoint = new Endpoint();
@@ -56,14 +57,16 @@ public final class Endpoint {
      * What counts where neither a flag nor the environment says otherwise.
      *
      * @param authorities of the nodes' certificates; empty: those that Java knows
+     * @param certificate to show to the nodes, with its key
      */
-    public void otherwise(List<String> urls, Optional<Path> authorities) {
+    public void otherwise(List<String> urls, Optional<Path> authorities, Optional<Path> certificate) {
         usualUrls = String.join(",", urls);
         usualAuthorities = authorities;
+        usualCertificate = certificate;
     }
 
     public List<NodeUrl> nodes(Terminal terminal) {
-        trust(terminal.environment(), usualAuthorities);
+        trust(terminal.environment(), usualAuthorities, usualCertificate);
         String variable = terminal.environment().getOrDefault(VARIABLE, "");
         String chosen = url.isEmpty() ? variable : url;
         return nodes(url.isEmpty() ? VARIABLE : "--endpoint", chosen.isEmpty() ? usualUrls : chosen);
@@ -72,11 +75,14 @@ public final class Endpoint {
     /**
      * What the environment says of certificates holds for the whole process, which asks nobody else.
      *
-     * @param otherwise the authorities when it names none
+     * @param usualAuthorities when it names none
+     * @param usualCertificate when it names none
      */
-    private static void trust(Map<String, String> environment, Optional<Path> otherwise) {
-        Optional<Path> authorities = file(environment, "PARLEY_CA_FILE").or(() -> otherwise);
-        Optional<Path> certificate = file(environment, "PARLEY_CERTIFICATE_FILE");
+    private static void trust(
+            Map<String, String> environment, Optional<Path> usualAuthorities, Optional<Path> usualCertificate) {
+        Optional<Path> authorities = file(environment, "PARLEY_CA_FILE").or(() -> usualAuthorities);
+        Optional<Path> certificate =
+                file(environment, "PARLEY_CERTIFICATE_FILE").or(() -> usualCertificate);
         if (authorities.isEmpty() && certificate.isEmpty()) {
             return;
         }
@@ -91,7 +97,7 @@ public final class Endpoint {
 
     /** Whom this process trusts, see {@link #trust}. */
     public static SSLContext trusted(Map<String, String> environment) {
-        trust(environment, Optional.empty());
+        trust(environment, Optional.empty(), Optional.empty());
         try {
             return SSLContext.getDefault();
         } catch (GeneralSecurityException none) {

@@ -93,6 +93,13 @@ public enum Setting {
             "accept takes TLS and plain text on every port, prefer also speaks TLS to the other nodes, and"
                     + " require takes nothing else. A running cluster goes through all three, with a rolling restart for"
                     + " each."),
+    TLS_CLIENT_CERTIFICATES(
+            "tls.client-certificates",
+            SettingType.DEMAND,
+            "optional",
+            "With required, the node serves only clients that show a certificate of an authority in clients-ca.pem or"
+                    + " nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require. A certificate does"
+                    + " not stand for a user."),
     AUDIT_LEVEL(
             "audit.level",
             SettingType.AUDIT_LEVEL,

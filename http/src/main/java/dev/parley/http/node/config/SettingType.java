@@ -32,6 +32,7 @@ enum SettingType {
     COUNT("a number", "a whole number from 1 to 1000000000"),
     FORMAT("text or json", "text or json"),
     TLS_MODE("accept, prefer or require", "accept, prefer or require"),
+    DEMAND("optional or required", "optional or required"),
     AUDIT_LEVEL("changes, writes or all", "changes, writes or all"),
     WHEN_FULL("drop or refuse", "drop or refuse"),
     BOOLEAN("true or false", "true or false");
@@ -89,6 +90,7 @@ enum SettingType {
             case COUNT -> isNumber(value, 1_000_000_000);
             case BOOLEAN -> value.equals("true") || value.equals("false");
             case TLS_MODE -> TlsMode.named(value).isPresent();
+            case DEMAND -> value.equals("optional") || value.equals("required");
             case AUDIT_LEVEL -> AuditLevel.named(value).isPresent();
             case WHEN_FULL -> value.equals("drop") || value.equals("refuse");
             case FORMAT -> value.equals("text") || value.equals("json");
@@ -136,6 +138,7 @@ enum SettingType {
                     FORMAT,
                     AUDIT_LEVEL,
                     WHEN_FULL,
+                    DEMAND,
                     TLS_MODE -> value;
         };
     }

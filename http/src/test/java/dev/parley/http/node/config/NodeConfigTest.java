@@ -359,6 +359,22 @@ final class NodeConfigTest {
         assertEquals(Optional.of("0123456789abcdef"), config.secret());
     }
 
+    @Test
+    void certificatesOfClientsCanBeRequiredOnlyWherePlainTextIsNotTaken() {
+        var sources = new ConfigSources().flag("tls.directory", "tls").flag("tls.mode", "require");
+        assertFalse(NodeConfig.from(sources).tls().orElseThrow().requiresClientCertificates());
+        sources.flag("tls.client-certificates", "required");
+        assertTrue(NodeConfig.from(sources).tls().orElseThrow().requiresClientCertificates());
+
+        for (ConfigSources plain : List.of(
+                sources.flag("tls.mode", "prefer"), new ConfigSources().flag("tls.client-certificates", "required"))) {
+            String refusal = assertThrows(ConfigException.class, () -> NodeConfig.from(plain))
+                    .getMessage();
+            assertTrue(
+                    refusal.startsWith("tls.client-certificates must be optional unless tls.mode is require"), refusal);
+        }
+    }
+
     private Path yaml(String text) throws IOException {
         return Files.writeString(directory.resolve("node.yaml"), text);
     }

@@ -1,0 +1,88 @@
+package dev.parley.http.server;
+
+import dev.parley.coordination.tls.KnownAuthorities;
+import dev.parley.coordination.tls.NodeCertificates;
+import dev.parley.coordination.tls.NodeTls;
+import dev.parley.http.etcd.EtcdFailure;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.server.ConnectionMetaData;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Refuses every request whose connection did not show the certificate of a client or a node. The handshake does not demand one, because
+ * the probes of Kubernetes and of load balancers have none, and because a failed handshake tells a user little.
+ */
+final class CertifiedOnly extends Handler.Abstract.NonBlocking {
+    private static final Set<String> PROBES = Set.of("/livez", "/readyz", "/health");
+    private static final String DETAIL = "This node serves only connections that show the certificate of a client;"
+            + " the command line takes it from PARLEY_CERTIFICATE_FILE.";
+
+    /** The attribute of a connection that holds the authorities by which it was admitted. */
+    private static final String ADMITTED_BY = CertifiedOnly.class.getName();
+
+    private final NodeTls tls;
+    private final ServerErrors errors;
+    private final LongSupplier nanos;
+    private volatile KnownAuthorities authorities;
+
+    CertifiedOnly(NodeTls tls, ServerErrors errors, LongSupplier nanos) {
+        this.tls = tls;
+        this.errors = errors;
+        this.nanos = nanos;
+        this.authorities = new KnownAuthorities(tls.certificates());
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        if (isCertified(request) || isProbe(request)) {
+            return false;
+        }
+        if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
+            new GrpcWriter(request, response, nanos, status -> {}, () -> {})
+                    .finish(EtcdFailure.of(EtcdFailure.Code.PERMISSION_DENIED, DETAIL), callback);
+        } else {
+            errors.answer(request, response, callback, Problem.of(ProblemType.CERTIFICATE_REQUIRED, DETAIL));
+        }
+        return true;
+    }
+
+    /**
+     * The handshake's own check is not enough: a connection that stays open, or resumes a session, would outlast the removal of its
+     * authority. So each connection is checked once, and again when the node has read new certificates.
+     */
+    private boolean isCertified(Request request) {
+        KnownAuthorities now = authorities();
+        ConnectionMetaData connection = request.getConnectionMetaData();
+        if (now.equals(connection.getAttribute(ADMITTED_BY))) {
+            return true;
+        }
+        boolean signed = now.haveSigned(NodesOnly.shown(request));
+        if (signed) {
+            connection.setAttribute(ADMITTED_BY, now);
+        }
+        return signed;
+    }
+
+    private KnownAuthorities authorities() {
+        NodeCertificates inUse = tls.certificates();
+        KnownAuthorities known = authorities;
+        if (!known.areThoseOf(inUse)) {
+            known = new KnownAuthorities(inUse);
+            authorities = known;
+        }
+        return known;
+    }
+
+    /** By the path as it was sent, as the API takes it: {@code /v1/kv/../../livez} is a key. */
+    private static boolean isProbe(Request request) {
+        String path = request.getHttpURI().getPath();
+        return path != null && PROBES.contains(path);
+    }
+}
