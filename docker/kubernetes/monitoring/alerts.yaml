@@ -24,7 +24,7 @@ spec:
         - alert: ParleyExposed
           expr: parley_exposed == 1
           for: 5m
-          annotations: {summary: "Whoever reaches {{ $labels.pod }} can read and write everything."}
+          annotations: {summary: "{{ $labels.pod }} takes plain text, or does not enforce rights."}
         - alert: ParleyAuditIncomplete
           expr: increase(parley_audit_dropped_total[10m]) > 0
           annotations: {summary: "Requests are missing in the audit log of {{ $labels.pod }}."}

@@ -6,46 +6,89 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reminds the operator of a node that other machines reach, and that nothing protects. */
+/** Reminds the operator of a node that other machines reach without TLS or without rights. */
 record Exposure(NodeConfig config, Replica replica) {
     private static final Logger LOG = LoggerFactory.getLogger(Exposure.class);
     private static final Duration REMINDED_EVERY = Duration.ofHours(1);
 
-    /** Whether whoever reaches this node can read and write everything, and nobody has said that this is meant. */
-    boolean isThere() {
-        if (config.http().allowPlaintext() || config.isForThisMachine()) {
-            return false;
+    /** A protection that is missing. */
+    enum Lack {
+        TLS(
+                "this node takes plain text, so values, tokens and passwords can be read on the network",
+                "parley cert create makes certificates for --tls.directory, and --tls.mode require, after accept and"
+                        + " prefer, takes nothing but TLS"),
+        RIGHTS(
+                "whoever reaches this node can read and write everything",
+                "parley admin makes an administrator, and parley access enforce asks for tokens");
+
+        private final String danger;
+        private final String mend;
+
+        Lack(String danger, String mend) {
+            this.danger = danger;
+            this.mend = mend;
         }
+    }
+
+    /** Whether something is missing, and nobody has said that this is meant. */
+    boolean isThere() {
+        return !lacks().isEmpty();
+    }
+
+    private Set<Lack> lacks() {
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
-            return false; // there is nothing to be had yet
+            return Set.of(); // there is nothing to be had yet
         }
         try (StateView view = newest.get()) {
-            return Access.state(view).mode() != Access.Mode.ENFORCE;
+            return lacks(config, Access.state(view).mode());
         }
+    }
+
+    static Set<Lack> lacks(NodeConfig config, Access.Mode rights) {
+        Set<Lack> lacks = EnumSet.noneOf(Lack.class);
+        if (config.http().allowPlaintext() || config.isForThisMachine()) {
+            return lacks;
+        }
+        if (config.tls().map(tls -> tls.mode().takesPlainText()).orElse(true)) {
+            lacks.add(Lack.TLS);
+        }
+        if (rights != Access.Mode.ENFORCE) {
+            lacks.add(Lack.RIGHTS);
+        }
+        return lacks;
     }
 
     /** Says it as soon as there is something to read, and every hour, until the node stops. */
     void remind(StopSignal pause) {
-        while (replica.view().isEmpty()) {
+        while (!hasState()) {
             if (!pause.of(Duration.ofSeconds(1))) {
                 return;
             }
         }
         do {
-            if (isThere()) {
+            for (Lack lack : lacks()) {
                 LOG.atWarn()
                         .addKeyValue("address", config.http().address())
                         .addKeyValue(
                                 "mend",
-                                "parley access enforce asks for tokens; --address 127.0.0.1 serves this machine only;"
+                                lack.mend + "; --address 127.0.0.1 serves this machine only;"
                                         + " --http.allow-plaintext true says that only those reach the node who may")
-                        .log("whoever reaches this node can read and write everything");
+                        .log(lack.danger);
             }
         } while (pause.of(REMINDED_EVERY));
+    }
+
+    /** A view that stayed open would keep its tables on the disk for as long as the node runs. */
+    private boolean hasState() {
+        Optional<StateView> view = replica.view();
+        view.ifPresent(StateView::close);
+        return view.isPresent();
     }
 }

@@ -1,5 +1,7 @@
 package dev.parley.http.cli;
 
+import dev.parley.coordination.tls.ClientTls;
+import dev.parley.http.cli.client.Endpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -7,22 +9,57 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Assertions;
 
 /** A client that retries nothing and hides nothing. */
 final class KvClient implements AutoCloseable {
-    private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+    private static final Duration CONNECTS_WITHIN = Duration.ofSeconds(5);
+
+    private final HttpClient client;
+    private final String scheme;
+
+    KvClient() {
+        client = HttpClient.newBuilder().connectTimeout(CONNECTS_WITHIN).build();
+        scheme = "http";
+    }
+
+    /** Speaks TLS, and shows no certificate. */
+    KvClient(Path authority) throws IOException, GeneralSecurityException {
+        client = HttpClient.newBuilder()
+                .sslContext(ClientTls.context(Optional.of(authority), Optional.empty()))
+                .build();
+        scheme = "https";
+    }
 
     /** What came back; status 0 when nothing did. */
-    record Answer(int status, String body) {}
+    record Answer(int status, String body) {
+        /** A text in a body of JSON. */
+        String field(String name) {
+            String text = Endpoint.readJson(body.getBytes(StandardCharsets.UTF_8))
+                    .path(name)
+                    .asText();
+            Assertions.assertFalse(text.isEmpty(), () -> "no " + name + " in " + this);
+            return text;
+        }
+    }
 
     Answer put(int port, String key, String value) {
         return send(request(port, "/v1/kv/" + key).PUT(BodyPublishers.ofString(value)));
     }
 
-    Answer send(int port, String method, String path, String body) {
-        return send(request(port, path).method(method, BodyPublishers.ofString(body)));
+    /** @param headers each as {@code Name: value} */
+    Answer send(int port, String method, String path, String body, String... headers) {
+        HttpRequest.Builder request = request(port, path).method(method, BodyPublishers.ofString(body));
+        for (String header : headers) {
+            String[] parts = header.split(": ", 2);
+            request.header(parts[0], parts[1]);
+        }
+        return send(request);
     }
 
     Answer get(int port, String path) {
@@ -41,8 +78,8 @@ final class KvClient implements AutoCloseable {
         return get(port, "/v1/kv/" + key).body();
     }
 
-    private static HttpRequest.Builder request(int port, String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+    private HttpRequest.Builder request(int port, String path) {
+        return HttpRequest.newBuilder(URI.create(scheme + "://127.0.0.1:" + port + path))
                 .timeout(Duration.ofSeconds(20));
     }
 

@@ -63,7 +63,10 @@ public final class Meters {
         gauge("parley.subsystems.missing", "parts of this node that do not work", () -> board.subsystems()
                 .missing()
                 .size());
-        gauge("parley.exposed", "1 when other machines can reach this node unprotected", () -> bit(facts.isExposed()));
+        gauge(
+                "parley.exposed",
+                "1 when other machines can reach this node without TLS or without rights",
+                () -> bit(facts.isExposed()));
         gauge("parley.watches", "watches of this node", () -> watches.list().size());
         gauge("parley.watch.lag.revisions", "of the watch that is most behind", () -> watchLag(replica, watches));
         gauge("parley.rollouts", "roll-outs of the configuration under way", () -> rollouts(replica, true));

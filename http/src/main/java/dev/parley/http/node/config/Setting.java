@@ -71,9 +71,9 @@ public enum Setting {
             "http.allow-plaintext",
             SettingType.BOOLEAN,
             "false",
-            "Whether it is meant that other machines reach this node while access rights are not enforced, for example in a"
-                    + " network of its own. With false the node serves them too, but then logs a warning every hour and"
-                    + " shows parley_exposed 1."),
+            "Whether it is meant that other machines reach this node while it takes plain text or access rights are not"
+                    + " enforced, for example in a network of its own. With false the node serves them too, but then logs"
+                    + " a warning every hour and shows parley_exposed 1."),
     HTTP_STOP_DELAY(
             "http.stop-delay",
             SettingType.DURATION,
