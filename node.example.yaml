@@ -24,7 +24,8 @@
   # Text, PARLEY_CLUSTER_SECRET
   #secret:
 
-  # A file whose first line is the secret.
+  # A file whose first line is the secret. Secrets in further lines are admitted too, so that a running cluster
+  # can exchange its secret.
   # A path, PARLEY_CLUSTER_SECRET_FILE
   #secret-file:
 
@@ -59,9 +60,9 @@
   # A list, PARLEY_HTTP_HOSTS
   #hosts:
 
-  # Whether it is meant that other machines reach this node while access rights are not enforced, for example in
-  # a network of its own. With false the node serves them too, but then logs a warning every hour and shows
-  # parley_exposed 1.
+  # Whether it is meant that other machines reach this node while it takes plain text or access rights are not
+  # enforced, for example in a network of its own. With false the node serves them too, but then logs a warning
+  # every hour and shows parley_exposed 1.
   # True or false, PARLEY_HTTP_ALLOW_PLAINTEXT
   #allow-plaintext: false
 

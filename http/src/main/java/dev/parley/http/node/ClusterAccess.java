@@ -60,6 +60,7 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
         return new ConnectionConfig(
                 root + "/" + id,
                 secret,
+                config.otherSecrets(),
                 config.zookeeper().sessionTimeout(),
                 zooKeeperTls().map(this::clientTls).orElse(Map.of()));
     }

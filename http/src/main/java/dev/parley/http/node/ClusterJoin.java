@@ -4,6 +4,7 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleAccess;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.coordination.zookeeper.connection.SecretExchange;
 import dev.parley.coordination.zookeeper.log.EntrySizeProbe;
 import dev.parley.coordination.zookeeper.log.LogConfig;
 import dev.parley.coordination.zookeeper.log.LogFormation;
@@ -115,8 +116,9 @@ final class ClusterJoin {
         parts.surroundings().sessionTimeout(connection::sessionTimeout);
         parts.turns()
                 .accept(new ClusterMaintenanceLock(connection, parts.ambient().nanos()));
-        log(connection).filter(log -> claimName(connection)).ifPresent(log -> entryBytes(ensemble)
-                .ifPresent(bytes -> follow(connection, log, bytes)));
+        log(connection)
+                .filter(log -> handOver(connection) && claimName(connection))
+                .ifPresent(log -> entryBytes(ensemble).ifPresent(bytes -> follow(connection, log, bytes)));
     }
 
     /** A client that is refused once waits for up to a second before it tries again. */
@@ -126,6 +128,23 @@ final class ClusterJoin {
         while (!ensemble.maybeServes()
                 && parts.ambient().nanos().getAsLong() - begun < SERVES_WITHIN.toNanos()
                 && parts.pause().of(LOOK_AT_SERVER_EVERY)) {}
+    }
+
+    /**
+     * Before the node is ready, because then the operator goes on, and may drop the other secrets.
+     *
+     * @return false when the node stops
+     */
+    private boolean handOver(EnsembleConnection connection) {
+        if (!parts.config().otherSecrets().isEmpty()) {
+            parts.surroundings().waitsFor(words.ensemble() + " is giving the cluster's data to the first secret");
+        }
+        while (!SecretExchange.handOver(connection, parts.config().zookeeper() instanceof ZooKeeperSettings.Embedded)) {
+            if (!parts.pause().of(AGAIN_LATER)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean claimName(EnsembleConnection connection) {

@@ -10,7 +10,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -21,12 +24,18 @@ final class InternalApi implements InternalAnswers {
 
     private final PeerIdentity self;
     private final byte[] secret;
+
+    /** That secret, and the others. */
+    private final List<byte[]> admitted;
+
     private final String cluster;
     private final String connect;
     private final Supplier<BootstrapCheck> freshness;
     private final Supplier<SnapshotOffers> snapshots;
 
     /**
+     * @param secret is sent, and signs
+     * @param otherSecrets are admitted too, and so is what they signed
      * @param connect where ZooKeeper is, for a node that joins
      * @param freshness may block until it is known
      * @param snapshots answers at once
@@ -34,16 +43,24 @@ final class InternalApi implements InternalAnswers {
     InternalApi(
             PeerIdentity self,
             String secret,
+            List<String> otherSecrets,
             String cluster,
             String connect,
             Supplier<BootstrapCheck> freshness,
             Supplier<SnapshotOffers> snapshots) {
         this.self = self;
-        this.secret = InternalAnswers.headerOf(secret).getBytes(StandardCharsets.UTF_8);
+        this.secret = bytesOf(secret);
+        this.admitted = Stream.concat(Stream.of(secret), otherSecrets.stream())
+                .map(InternalApi::bytesOf)
+                .toList();
         this.cluster = cluster;
         this.connect = connect;
         this.freshness = freshness;
         this.snapshots = snapshots;
+    }
+
+    private static byte[] bytesOf(String secret) {
+        return InternalAnswers.headerOf(secret).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
@@ -64,8 +81,9 @@ final class InternalApi implements InternalAnswers {
     /** In time that does not depend on how much of it is right. */
     @Override
     public boolean admits(Optional<String> shown) {
-        return shown.map(text -> MessageDigest.isEqual(secret, text.getBytes(StandardCharsets.UTF_8)))
-                .orElse(false);
+        return shown.map(text -> text.getBytes(StandardCharsets.UTF_8))
+                .filter(bytes -> admitted.stream().anyMatch(known -> MessageDigest.isEqual(known, bytes)))
+                .isPresent();
     }
 
     @Override
@@ -73,9 +91,20 @@ final class InternalApi implements InternalAnswers {
         return sign(secret, text);
     }
 
+    @Override
+    public <T> Optional<T> withAnySecret(Function<UnaryOperator<String>, Optional<T>> check) {
+        for (byte[] key : admitted) {
+            Optional<T> found = check.apply(text -> sign(key, text));
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
     /** As {@link #sign(String)}. @param secret of the cluster */
     static String sign(String secret, String text) {
-        return sign(InternalAnswers.headerOf(secret).getBytes(StandardCharsets.UTF_8), text);
+        return sign(bytesOf(secret), text);
     }
 
     private static String sign(byte[] key, String text) {

@@ -375,6 +375,7 @@ final class NodeAssembly {
         var internal = new InternalApi(
                 self,
                 cluster.secret(),
+                config.otherSecrets(),
                 cluster.id(),
                 cluster.connectForOthers(),
                 bootstrap::join,

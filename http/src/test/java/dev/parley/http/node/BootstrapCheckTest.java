@@ -131,6 +131,7 @@ final class BootstrapCheckTest {
         var api = new InternalApi(
                 new PeerIdentity("n1", new UUID(1, 1)),
                 SECRET,
+                List.of(),
                 "c",
                 "zk:1/parley",
                 () -> freshness(zookeeperEmpty, followsLog),

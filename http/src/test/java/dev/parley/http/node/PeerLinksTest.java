@@ -76,6 +76,7 @@ class PeerLinksTest {
             var internal = new InternalApi(
                     mesh.self(),
                     "the-secret-of-all",
+                    List.of(),
                     "test",
                     "",
                     () -> {

@@ -1,6 +1,7 @@
 package dev.parley.coordination.zookeeper.connection;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -9,18 +10,21 @@ import java.util.Map;
  * @param namespace where all of the cluster's znodes lie, like {@code /parley/<cluster>}; several clusters may share an
  *     ensemble
  * @param secret shared by the nodes of a cluster; only who knows it may read or write below the namespace
+ * @param otherSecrets open what was created with them, while the cluster exchanges its secret; see {@link SecretExchange}
  * @param sessionTimeout how long a silent node keeps its place; the ensemble may cut it to its own limits
  * @param tls settings of ZooKeeper's client, see {@link dev.parley.coordination.zookeeper.server.ZooKeeperTls#client}
  */
-public record ConnectionConfig(String namespace, String secret, Duration sessionTimeout, Map<String, String> tls) {
+public record ConnectionConfig(
+        String namespace, String secret, List<String> otherSecrets, Duration sessionTimeout, Map<String, String> tls) {
     public static final Duration SESSION_TIMEOUT_DEFAULT = Duration.ofSeconds(6);
 
-    /** In plain text. */
+    /** In plain text, with one secret. */
     public ConnectionConfig(String namespace, String secret, Duration sessionTimeout) {
-        this(namespace, secret, sessionTimeout, Map.of());
+        this(namespace, secret, List.of(), sessionTimeout, Map.of());
     }
 
     public ConnectionConfig {
+        otherSecrets = List.copyOf(otherSecrets);
         tls = Map.copyOf(tls);
         if (!namespace.matches("(/[A-Za-z0-9_][A-Za-z0-9._-]*)+")) {
             throw new IllegalArgumentException("a namespace is /name[/name…], was \"" + namespace + "\"");

@@ -32,14 +32,12 @@ public final class EnsembleAccess {
             if (curator.getACL().forPath(ROOT).equals(connection.acl())) {
                 return true;
             }
-            List<String> open = new ArrayList<>(above(connection.path("")));
-            for (String parent : open) {
+            for (String parent : above(connection.path(""))) {
                 if (curator.getChildren().forPath(parent).size() > 1) {
                     return leftOpen("other clusters use the ZooKeeper servers of this one");
                 }
             }
-            open.addAll(BUILT_IN);
-            for (String path : open) {
+            for (String path : paths(connection)) {
                 curator.setACL().withACL(connection.acl()).forPath(path);
             }
             return true;
@@ -49,6 +47,13 @@ public final class EnsembleAccess {
         } catch (Exception failure) { // Curator does not say which, and the next start tries again
             return leftOpen(String.valueOf(failure));
         }
+    }
+
+    /** What {@link #close} closes. */
+    static List<String> paths(EnsembleConnection connection) {
+        List<String> paths = new ArrayList<>(above(connection.path("")));
+        paths.addAll(BUILT_IN);
+        return paths;
     }
 
     private static boolean leftOpen(String why) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.ACLProvider;
@@ -98,7 +99,16 @@ public final class EnsembleConnection implements AutoCloseable {
         return acl;
     }
 
-    /** The same for the cluster's znodes; open for those above its namespace. */
+    /** As whom each session authenticates: one for each secret, and first that of {@link #acl}. */
+    public List<Id> ids() {
+        return secrets().map(EnsembleConnection::digest).toList();
+    }
+
+    private Stream<String> secrets() {
+        return Stream.concat(Stream.of(config.secret()), config.otherSecrets().stream());
+    }
+
+    /** As {@link #acl} for the cluster's znodes; open for those above its namespace. */
     public List<ACL> aclFor(String path) {
         return new NamespaceAcl(config.namespace(), acl).getAclForPath(path);
     }
@@ -225,7 +235,9 @@ public final class EnsembleConnection implements AutoCloseable {
             };
             ZooKeeper made = new ZooKeeper(
                     connectString, sessionTimeoutMillis, watcher, false, new FastRetryHosts(ensemble), clientConfig);
-            made.addAuthInfo("digest", credentials(config.secret()).getBytes(UTF_8));
+            secrets()
+                    .forEach(secret ->
+                            made.addAuthInfo("digest", credentials(secret).getBytes(UTF_8)));
             handle.made().complete(made);
             return made;
         }

@@ -14,7 +14,6 @@ import java.util.function.LongConsumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
@@ -53,11 +52,14 @@ final class Appender {
     private long segment = -1;
     private long base;
 
-    /** @param onStored told the index of each entry stored */
-    Appender(LogContext context, LongConsumer onStored) {
+    /**
+     * @param ids as which the sessions authenticate
+     * @param onStored told the index of each entry stored
+     */
+    Appender(LogContext context, List<Id> ids, LongConsumer onStored) {
         this.context = context;
         this.onStored = onStored;
-        this.ids = context.acl().stream().map(ACL::getId).toList();
+        this.ids = ids;
     }
 
     void append(long ticket, Bytes entry) {

@@ -51,7 +51,7 @@ public final class ZooKeeperLog implements ReplicatedLog {
         this.context = new LogContext(new LogPaths(connection.path("/log"), id), connection.acl(), config, listener);
         SegmentLoader loader = new SegmentLoader(context);
         this.reader = new EntryReader(context, loader);
-        this.appender = new Appender(context, reader::exists);
+        this.appender = new Appender(context, connection.ids(), reader::exists);
         this.verifier = new PositionVerifier(context, loader);
         this.collector = new Collector(context.paths());
     }

@@ -72,7 +72,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         AccessControl control = new AccessControl(
                 rights,
                 new Authenticator(rights, environment, cluster, secrets),
-                new Tickets(environment.secrets(), environment.epochMillis(), secrets::sign),
+                new Tickets(environment.secrets(), environment.epochMillis(), secrets),
                 secrets,
                 audit,
                 environment.epochMillis());

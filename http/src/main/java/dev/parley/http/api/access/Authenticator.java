@@ -69,7 +69,8 @@ final class Authenticator {
         Optional<Proof> ofUser = ofUsersToken(authorization);
         return ofUser.isPresent()
                 ? ofUser
-                : ProcessToken.parse(tokenIn(authorization), secrets::sign).flatMap(this::ofProcess);
+                : secrets.withAnySecret(sign -> ProcessToken.parse(tokenIn(authorization), sign))
+                        .flatMap(this::ofProcess);
     }
 
     private static String tokenIn(String authorization) {
@@ -96,7 +97,7 @@ final class Authenticator {
     }
 
     private Optional<Proof> ofLogin(String authorization) {
-        return LoginToken.parse(tokenIn(authorization), secrets::sign, rights::passwordHash)
+        return secrets.withAnySecret(sign -> LoginToken.parse(tokenIn(authorization), sign, rights::passwordHash))
                 .map(token -> whilePasswordIsSame(token.user(), token.expiresAtMillis()));
     }
 
@@ -131,7 +132,8 @@ final class Authenticator {
         }
         if (credential.startsWith(PASSWORD)) {
             return Optional.of(whilePasswordIsSame(named.substring(named.indexOf(' ') + 1), 0))
-                    .filter(proof -> proof.credential().equals(credential));
+                    .filter(proof -> secrets.hasSigned(
+                            "password." + rights.passwordHash(proof.user()), named.substring(0, named.indexOf(' '))));
         }
         if (credential.startsWith(PROCESS)) {
             String[] parts = named.split(" ");

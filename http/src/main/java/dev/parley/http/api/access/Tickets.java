@@ -1,8 +1,8 @@
 package dev.parley.http.api.access;
 
+import dev.parley.http.api.cluster.Signer;
 import dev.parley.http.message.Numbers;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,20 +24,18 @@ final class Tickets {
     static final int USED_MAX = 100_000;
 
     private static final int RANDOM_BYTES = 12;
+    private static final String SIGNED_AS = "ticket.";
 
     private final Map<String, Long> used = new LinkedHashMap<>();
     private final RandomGenerator random;
     private final LongSupplier epochMillis;
-    private final UnaryOperator<String> sign;
+    private final Signer signer;
 
-    /**
-     * @param random that nobody can guess
-     * @param sign makes a signature that only the cluster can make
-     */
-    Tickets(RandomGenerator random, LongSupplier epochMillis, UnaryOperator<String> sign) {
+    /** @param random that nobody can guess */
+    Tickets(RandomGenerator random, LongSupplier epochMillis, Signer signer) {
         this.random = random;
         this.epochMillis = epochMillis;
-        this.sign = sign;
+        this.signer = signer;
     }
 
     /** @param credential what the ticket stands for; no secret */
@@ -49,17 +46,13 @@ final class Tickets {
                 Base64.getUrlEncoder().withoutPadding().encodeToString(credential.getBytes(StandardCharsets.UTF_8))
                         + "." + (epochMillis.getAsLong() + VALID_FOR.toMillis()) + "."
                         + HexFormat.of().formatHex(bytes);
-        return content + "." + signature(content);
-    }
-
-    private String signature(String content) {
-        return sign.apply("ticket." + content);
+        return content + "." + signer.sign(SIGNED_AS + content);
     }
 
     /** What a ticket stands for, the first time that it is shown here. */
     Optional<String> redeem(String text) {
         int end = text.lastIndexOf('.');
-        if (end < 0 || !isSame(signature(text.substring(0, end)), text.substring(end + 1))) {
+        if (end < 0 || !signer.hasSigned(SIGNED_AS + text.substring(0, end), text.substring(end + 1))) {
             return Optional.empty();
         }
         String content = text.substring(0, end);
@@ -68,10 +61,6 @@ final class Tickets {
         return expires > epochMillis.getAsLong() && isFirst(content, expires)
                 ? Optional.of(new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8))
                 : Optional.empty();
-    }
-
-    private static boolean isSame(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 
     private synchronized boolean isFirst(String content, long expires) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the other nodes of the cluster may ask this one, below {@code /internal}. Any thread. */
-public interface InternalAnswers {
+public interface InternalAnswers extends Signer {
     /** The header that carries the cluster's secret. */
     String SECRET_HEADER = "Parley-Cluster-Secret";
 
@@ -19,11 +19,8 @@ public interface InternalAnswers {
     /** The cluster's secret, as {@link #SECRET_HEADER} has it, for requests to the other nodes. */
     String secret();
 
-    /** Whether this is the cluster's secret; takes the same time for every wrong one. */
+    /** Whether this is the cluster's secret, or one that is admitted beside it; takes the same time for every wrong one. */
     boolean admits(Optional<String> shownSecret);
-
-    /** A signature that only nodes of the cluster can make, in printable ASCII. */
-    String sign(String text);
 
     /** Each takes GET. */
     List<String> paths();

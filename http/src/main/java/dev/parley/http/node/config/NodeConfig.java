@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param clusterId empty: the one in the identity directory, or the usual one
  * @param backups where backups are kept
  * @param secret empty: the one in the identity directory, or a new one
+ * @param otherSecrets admitted beside it while the cluster exchanges its secret
  * @param tls empty: plain text
  */
 public record NodeConfig(
@@ -22,6 +23,7 @@ public record NodeConfig(
         List<String> labels,
         Optional<String> clusterId,
         Optional<String> secret,
+        List<String> otherSecrets,
         Path dataDirectory,
         Optional<Path> backups,
         HttpSettings http,
@@ -63,10 +65,10 @@ public record NodeConfig(
         ZooKeeperSettings zookeeper = ZooKeeperSettings.from(sources);
         Optional<TlsSettings> tls = TlsSettings.from(sources);
         HttpSettings http = HttpSettings.from(sources, zookeeper, tls);
-        Optional<String> secret = SecretSettings.from(sources);
+        List<String> secrets = SecretSettings.from(sources);
         if (zookeeper instanceof ZooKeeperSettings.Embedded embedded
                 && embedded.peers().size() > 1
-                && secret.isEmpty()) {
+                && secrets.isEmpty()) {
             throw new ConfigException(
                     "cluster.secret must be the same on every peer of an embedded ensemble, was not given;"
                             + " set PARLEY_CLUSTER_SECRET or cluster.secret-file");
@@ -75,7 +77,8 @@ public record NodeConfig(
                 sources.text(Setting.NODE_ID),
                 sources.list(Setting.NODE_LABELS),
                 sources.text(Setting.CLUSTER_ID),
-                secret,
+                secrets.stream().findFirst(),
+                secrets.stream().skip(1).toList(),
                 data,
                 sources.text(Setting.BACKUP_DIRECTORY).map(Path::of),
                 http,

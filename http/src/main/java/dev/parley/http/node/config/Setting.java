@@ -34,7 +34,12 @@ public enum Setting {
             "A text of at least 16 characters, the same on all nodes of a cluster; nodes prove with it"
                     + " that they belong together. Without it and without secret-file, a node makes one and keeps"
                     + " it in <data>/identity/secret. Prefer the environment or a file."),
-    CLUSTER_SECRET_FILE("cluster.secret-file", SettingType.PATH, "", "A file whose first line is the secret."),
+    CLUSTER_SECRET_FILE(
+            "cluster.secret-file",
+            SettingType.PATH,
+            "",
+            "A file whose first line is the secret. Secrets in further lines are admitted too, so that a running cluster"
+                    + " can exchange its secret."),
     CLUSTER_MAY_BEGIN(
             "cluster.may-begin",
             SettingType.BOOLEAN,

@@ -375,6 +375,18 @@ final class NodeConfigTest {
         }
     }
 
+    @Test
+    void furtherLinesAreAdmittedSecretsUnlessTheyAreRemarks() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("secret"),
+                "0123456789abcdef\n\n fedcba9876543210\r\nshort\nmade for the orders cluster\n####################\n0123456789abcdef\n");
+
+        NodeConfig config = NodeConfig.from(new ConfigSources().flag("cluster.secret-file", file.toString()));
+
+        assertEquals(Optional.of("0123456789abcdef"), config.secret());
+        assertEquals(List.of("fedcba9876543210"), config.otherSecrets());
+    }
+
     private Path yaml(String text) throws IOException {
         return Files.writeString(directory.resolve("node.yaml"), text);
     }
