@@ -132,7 +132,7 @@ final class NodeAssembly {
                 identity.cluster(config.clusterId(), USUAL_CLUSTER),
                 identity.secret(config.secret(), environment.secrets()),
                 tls,
-                directory.path().resolve("tls"));
+                directory.certificates());
         tls.ifPresent(ours -> cluster.useInZooKeeper(ours.certificates()));
         if (config.zookeeper() instanceof ZooKeeperSettings.External) {
             identity.rememberZooKeeper(cluster.connectForOthers());

@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
  *   gossip/      who the others are, and what the gossiped plane keeps
  *   identity/    who this node is
  *   audit/       who asked for what
+ *   tls/         copies of the certificates, for ZooKeeper
  *   lock         held while the process lives; says which one it is
  *   parley.log   unless configured elsewhere
  * </pre>
@@ -44,7 +45,7 @@ final class NodeDirectory implements AutoCloseable {
 
     /** What is set aside, such as {@code tables.damaged-1}, has one of these names and an addition. */
     private static final Set<String> OWN =
-            Set.of("identity", "lock", "tables", "zookeeper", "gossip", "processes", "audit", "parley.log");
+            Set.of("identity", "lock", "tables", "zookeeper", "gossip", "processes", "audit", "tls", "parley.log");
 
     private static final Duration RESTRICTED_EVERY = Duration.ofSeconds(5);
 
@@ -157,6 +158,10 @@ final class NodeDirectory implements AutoCloseable {
 
     Path audit() {
         return path.resolve("audit");
+    }
+
+    Path certificates() {
+        return path.resolve("tls");
     }
 
     NodeIdentity identity() {
