@@ -78,7 +78,7 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
                 isExternal);
     }
 
-    /** Passes on certificates that were found usable. */
+    /** Passes on certificates that were found usable. The node's own file is always written, and last: then ZooKeeper reads both. */
     void useInZooKeeper(NodeCertificates usable) {
         try {
             Files.createDirectories(certificates);

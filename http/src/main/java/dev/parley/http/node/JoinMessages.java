@@ -12,6 +12,10 @@ import java.util.stream.Collectors;
 record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
     static final String NO_ANSWER = "no answer";
 
+    /** ZooKeeper's client tells a handshake that fails only to the log. */
+    private static final String OR_NO_TLS = ", or there is no TLS connection to it; the log of this node says why, and"
+            + " zookeeper-ca.pem in tls.directory names the authority of its servers";
+
     String ensemble() {
         return switch (config.zookeeper()) {
             case ZooKeeperSettings.External external -> "ZooKeeper at " + external.hosts();
@@ -23,13 +27,18 @@ record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
     /** @param why {@link #NO_ANSWER}, or what ZooKeeper said */
     String unavailable(String why) {
         if (why.equals(NO_ANSWER)) {
-            return ensemble() + " does not answer, or has no majority";
+            return ensemble() + " does not answer, or has no majority" + (isExternalWithTls() ? OR_NO_TLS : "");
         }
         return why.contains("NOAUTH")
                 ? ensemble()
                         + " knows this cluster by another secret, or belongs to another cluster; give the secret of"
                         + " the cluster with --secret-file"
                 : ensemble() + " is not ready: " + why;
+    }
+
+    private boolean isExternalWithTls() {
+        return config.zookeeper() instanceof ZooKeeperSettings.External
+                && config.tls().filter(tls -> tls.mode().speaksTls()).isPresent();
     }
 
     /** @param those who belong to the other cluster */

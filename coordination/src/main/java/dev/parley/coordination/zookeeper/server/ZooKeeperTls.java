@@ -2,6 +2,9 @@ package dev.parley.coordination.zookeeper.server;
 
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.TlsMode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,7 +25,10 @@ public record ZooKeeperTls(TlsMode mode, Path directory) {
 
     /** Has a running server use the files anew where it keeps what it read. The ports between servers notice by themselves. */
     public static void renewed() {
-        ProviderRegistry.addOrUpdateProvider(AUTHENTICATION);
+        // Without a server in this process there is nothing to renew, and ZooKeeper would log that as a fault.
+        if (System.getProperty(AUTHENTICATION) != null) {
+            ProviderRegistry.addOrUpdateProvider(AUTHENTICATION);
+        }
     }
 
     /** Settings of the server that hold for the whole JVM. */
@@ -32,7 +38,22 @@ public record ZooKeeperTls(TlsMode mode, Path directory) {
         System.setProperty(NettyServerCnxnFactory.PORT_UNIFICATION_KEY, Boolean.toString(mode.takesPlainText()));
         System.setProperty("zookeeper.ssl.clientAuth", "need");
         stores("ssl.", directory.resolve(NodeCertificates.NODES_FILE)).forEach(System::setProperty);
-        stores("ssl.quorum.", directory.resolve(NodeCertificates.NODES_FILE)).forEach(System::setProperty);
+        stores("ssl.quorum.", linkToAuthorities()).forEach(System::setProperty);
+    }
+
+    /**
+     * For the ports between servers ZooKeeper watches each of the two files with a thread of its own, which then reads both. A thread that
+     * began between the two changes may finish last, and leave the old key in use, even with the new certificate. A link never changes, so
+     * only the node's own file, which is written last, has them read.
+     */
+    private Path linkToAuthorities() {
+        Path link = directory.resolve("quorum-ca.pem");
+        try {
+            Files.deleteIfExists(link);
+            return Files.createSymbolicLink(link, Path.of(NodeCertificates.NODES_FILE));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** Settings of a member of an ensemble. */
