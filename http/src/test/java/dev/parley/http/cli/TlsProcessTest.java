@@ -1,25 +1,18 @@
 package dev.parley.http.cli;
 
+import static dev.parley.http.cli.SteadyClient.PATIENTLY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.http.TestPorts;
+import dev.parley.http.cli.client.AccessFile;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -29,79 +22,99 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A running cluster changes from plain text to TLS and back by rolling restarts, and no write fails meanwhile. */
+/** A running cluster changes from plain text to TLS and enforced rights and back, and no write or read fails meanwhile. */
 @Tag("processes")
 @Execution(ExecutionMode.CONCURRENT)
 final class TlsProcessTest {
     private static final String OFF = "";
-
-    /** Between two writes, so that they leave the processors to the nodes that start. */
-    private static final long PAUSE_NANOS = 10_000_000;
+    private static final String CERTIFICATES_REQUIRED = "--tls.client-certificates=required";
 
     @TempDir
     Path directory;
 
     private final int port = TestPorts.free(3);
     private final ParleyProcess[] nodes = new ParleyProcess[3];
-    private final List<String> failures = new CopyOnWriteArrayList<>();
-    private final AtomicInteger written = new AtomicInteger();
-
-    /** Held for reading by a write, and for writing to take a node from the writer, as a load balancer does. */
-    private final ReentrantReadWriteLock routing = new ReentrantReadWriteLock();
-
-    private HttpClient client = HttpClient.newHttpClient();
-    private volatile String scheme = "http";
-    private volatile int away = -1;
-
-    /** Of the writer; empty while it needs none. */
-    private volatile String token = "";
-
-    private volatile boolean ends;
+    private Path pki;
+    private SteadyClient client;
 
     @BeforeEach
-    void createCertificates() throws Exception {
-        Path pki = directory.resolve("pki");
-        assertEquals(
-                0,
-                Main.commandLine()
-                        .execute(
-                                "cert",
-                                "create",
-                                "--out",
-                                pki.toString(),
-                                "n1=127.0.0.1",
-                                "n2=127.0.0.1",
-                                "n3=127.0.0.1"));
-        client.close();
-        client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(ClientTls.context(Optional.of(pki.resolve("ca.pem")), Optional.empty()))
-                .build();
+    void prepare() throws Exception {
+        pki = directory.resolve("pki");
+        createCertificates();
+        client = new SteadyClient(
+                port,
+                nodes.length,
+                ClientTls.context(Optional.of(pki.resolve("ca.pem")), Optional.of(pki.resolve("client.pem"))));
     }
 
     @AfterEach
     void close() {
-        ends = true;
+        client.close();
         for (ParleyProcess node : nodes) {
             if (node != null) {
                 node.close();
             }
         }
-        client.close();
     }
 
-    private void start(int node, String mode) {
-        String[] tls = mode.equals(OFF)
-                ? new String[0]
-                : new String[] {
-                    "--tls.directory=" + directory.resolve("pki/n" + (node + 1) + "/tls"), "--tls.mode=" + mode
-                };
-        nodes[node] = ParleyProcess.node(directory.resolve("data"), 3, port, node + 1, tls);
+    @Test
+    @DisplayName("plain text, accept, prefer, require, observe, enforce")
+    void aClusterChangesToTlsAndRightsWithoutAFailedRequest() throws Exception {
+        startAll(OFF);
+        client.begin();
+        restart("accept");
+        client.useScheme("https");
+        restart("prefer");
+        restart("require");
+
+        makeAdministrator(Map.of());
+        changeRights("observe", 200);
+        changeRights("enforce", 401);
     }
 
-    private void startAll(String mode) {
+    @Test
+    @DisplayName("client certificates and enforce, renewal, prefer under enforce, off, accept, plain text")
+    void andBack() throws Exception {
+        startAll("require", CERTIFICATES_REQUIRED);
+        client.useScheme("https");
+        client.begin();
+        createCertificates(); // the nodes notice while the rights change
+        makeAdministrator(Map.of("PARLEY_TLS_CLIENT_CERTIFICATES", "required"));
+        changeRights("enforce", 401);
+        assertOnlyCertificatesAreServed();
+        new ShownCertificates(pki, port, nodes.length).awaitThoseOfTheFiles();
+
+        restart("prefer");
+        assertStrangersGet(401);
+        changeRights("off", 200);
+        client.useToken("");
+        restart("accept");
+        client.useScheme("http");
+        restart(OFF);
+    }
+
+    /** A second time it renews them. */
+    private void createCertificates() {
+        List<String> words = new ArrayList<>(List.of("cert", "create", "--out", pki.toString()));
         for (int node = 0; node < nodes.length; node++) {
-            start(node, mode);
+            words.add("n" + (node + 1) + "=127.0.0.1:" + (port + node));
+        }
+        assertEquals(0, Main.commandLine().execute(words.toArray(String[]::new)));
+    }
+
+    private void start(int node, String mode, String... more) {
+        List<String> flags = new ArrayList<>(List.of(more));
+        if (!mode.equals(OFF)) {
+            flags.add("--tls.directory=" + pki.resolve("n" + (node + 1) + "/tls"));
+            flags.add("--tls.mode=" + mode);
+        }
+        nodes[node] = ParleyProcess.node(
+                directory.resolve("data"), nodes.length, port, node + 1, flags.toArray(String[]::new));
+    }
+
+    private void startAll(String mode, String... more) {
+        for (int node = 0; node < nodes.length; node++) {
+            start(node, mode, more);
         }
         for (ParleyProcess node : nodes) {
             node.awaitLine(line -> line.startsWith("ready "));
@@ -110,128 +123,70 @@ final class TlsProcessTest {
 
     /** One node after the other. */
     private void restart(String mode) {
-        for (int node = 0; node < nodes.length; node++) {
-            routing.writeLock().lock();
-            away = node;
-            routing.writeLock().unlock();
-            nodes[node].terminate();
-            nodes[node].awaitExit(ParleyProcess.PATIENCE);
-            start(node, mode);
-            nodes[node].awaitLine(line -> line.startsWith("ready "));
-            away = -1;
-            int before = written.get();
-            ParleyProcess.await("writes through all nodes", () -> written.get() > before + 2 * nodes.length);
+        for (int next = 0; next < nodes.length; next++) {
+            int node = next;
+            client.without(node, () -> {
+                nodes[node].terminate();
+                nodes[node].awaitExit(ParleyProcess.PATIENCE);
+                start(node, mode);
+                nodes[node].awaitLine(line -> line.startsWith("ready "));
+            });
+            client.assertServed("while n" + (node + 1) + " changed to " + mode);
         }
-        assertEquals(List.of(), failures, "while the nodes changed to " + mode);
     }
 
-    private Thread write() {
-        return Thread.ofPlatform().daemon().start(() -> {
-            for (int i = 0; !ends; i++) {
-                routing.readLock().lock();
-                try {
-                    write(i);
-                } finally {
-                    routing.readLock().unlock();
-                }
-                written.incrementAndGet();
-                LockSupport.parkNanos(PAUSE_NANOS);
+    /** By a node's configuration, from which the command takes the address, the authority, and the certificate that it may need. */
+    private void makeAdministrator(Map<String, String> settings) {
+        // The command gives a write five seconds, and a new cluster refuses rights at first; an operator would type it
+        // again.
+        ParleyProcess.await("administrator", () -> {
+            try (var admin = ParleyProcess.start(
+                    directory,
+                    settings,
+                    "admin",
+                    "ann",
+                    "--config=pki/n1/node.yaml",
+                    "--secret-file=" + directory.resolve("data/secret"),
+                    "--out=ann.access")) {
+                int code = admin.awaitExit(ParleyProcess.PATIENCE);
+                assertTrue(code == 0 || admin.err().toString().matches(".* 50[34] .*"), admin.err()::toString);
+                return code == 0;
             }
         });
+        String header = AccessFile.firstLine(directory.resolve("ann.access"));
+        client.useToken(header.substring(header.lastIndexOf(' ') + 1));
     }
 
-    /**
-     * What was refused with 503 is sent again to the next node, as clients are told to. Nothing else may happen. Without the node that led
-     * it, ZooKeeper takes nothing for a while, which is long on a busy machine.
-     */
-    private void write(int number) {
-        long end = System.nanoTime() + ParleyProcess.PATIENCE.toNanos();
-        for (int tries = 0; System.nanoTime() - end < 0; tries++) {
-            int node = (number + tries) % nodes.length;
-            if (node == away) {
-                continue;
+    /** @param toStrangers the status of a request without a token afterwards */
+    private void changeRights(String mode, int toStrangers) throws IOException {
+        client.send(0, "PUT", "/v1/access" + PATIENTLY, "{\"mode\":\"" + mode + "\"}");
+        client.assertServed("after " + mode);
+        assertStrangersGet(toStrangers);
+    }
+
+    private void assertStrangersGet(int status) throws IOException {
+        for (int node = 0; node < nodes.length; node++) {
+            assertEquals(
+                    status,
+                    client.once(node, "GET", "/v1/kv/key-0" + PATIENTLY, "", "").statusCode());
+            int written = client.once(node, "PUT", "/v1/kv/of-strangers" + PATIENTLY, "", "")
+                    .statusCode();
+            assertEquals(status / 100, written / 100);
+        }
+    }
+
+    private void assertOnlyCertificatesAreServed() throws Exception {
+        String token = AccessFile.firstLine(directory.resolve("ann.access"));
+        try (var without = new KvClient(pki.resolve("ca.pem"))) {
+            for (int node = 0; node < nodes.length; node++) {
+                assertEquals(
+                        "urn:parley:problem:certificate-required",
+                        without.send(port + node, "GET", "/v1/kv/key-0", "", token)
+                                .field("type"));
+                assertEquals(200, without.get(port + node, "/livez").status());
+                // The node asks the next one, and shows its own certificate.
+                client.send(node, "GET", "/v1/members/n" + ((node + 1) % nodes.length + 1) + "/load", "");
             }
-            String url = scheme + "://127.0.0.1:" + (port + node) + "/v1/kv/key-" + number % 100 + "?timeout=50s";
-            try {
-                HttpResponse<String> answer = put(url, "value " + number);
-                if (answer.statusCode() / 100 == 2) {
-                    return;
-                }
-                if (answer.statusCode() != 503 || !answer.body().contains("not-applied")) {
-                    failures.add(url + " " + answer.statusCode() + " " + answer.body());
-                    return;
-                }
-                LockSupport.parkNanos(PAUSE_NANOS);
-            } catch (IOException failure) {
-                failures.add(url + " " + failure);
-                return;
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                return;
-            }
         }
-        failures.add("no node took write " + number);
-    }
-
-    private HttpResponse<String> put(String url, String body) throws IOException, InterruptedException {
-        return send("PUT", url, body);
-    }
-
-    private HttpResponse<String> send(String method, String url, String body) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(url))
-                .timeout(Duration.ofSeconds(60))
-                .method(method, BodyPublishers.ofString(body));
-        if (!token.isEmpty()) {
-            request.header("Authorization", "Bearer " + token);
-        }
-        return client.send(request.build(), BodyHandlers.ofString());
-    }
-
-    /** The clients get their tokens first. */
-    private void changeToEnforcedRightsAndBack() throws Exception {
-        String access = scheme + "://127.0.0.1:" + port + "/v1/access";
-        put(access + "/users/ann", "{\"roles\":[\"root\"]}");
-        String made = send("POST", access + "/tokens", "{\"user\":\"ann\"}").body();
-        token = made.replaceAll(".*\"token\":\"([^\"]+)\".*", "$1");
-        for (String mode : List.of("observe", "enforce", "off")) {
-            assertEquals(204, put(access, "{\"mode\":\"" + mode + "\"}").statusCode());
-            int before = written.get();
-            ParleyProcess.await("writes through all nodes", () -> written.get() > before + 10 * nodes.length);
-            assertEquals(List.of(), failures, "after " + mode);
-        }
-        token = "";
-    }
-
-    @Test
-    @DisplayName("plain text, accept, prefer, require")
-    void aClusterChangesToTlsWithoutRefusingAWrite() throws Exception {
-        startAll(OFF);
-        Thread writer = write();
-        restart("accept");
-        scheme = "https";
-        restart("prefer");
-        restart("require");
-        end(writer);
-    }
-
-    @Test
-    @DisplayName("require with enforced rights and without, prefer, accept, plain text")
-    void andBack() throws Exception {
-        startAll("require");
-        scheme = "https";
-        Thread writer = write();
-        changeToEnforcedRightsAndBack();
-        restart("prefer");
-        restart("accept");
-        scheme = "http";
-        restart(OFF);
-        end(writer);
-    }
-
-    private void end(Thread writer) throws InterruptedException {
-        ends = true;
-        writer.join();
-        assertEquals(List.of(), failures);
-        assertTrue(written.get() > 0);
     }
 }
