@@ -84,10 +84,11 @@ record ManualPage(String name, List<Step> steps) {
         }
     }
 
-    /** How many programs the page starts; that takes most of its time. */
+    /** How many programs the page starts; that takes most of its time. {@code roll} is the manual's rolling restart. */
     long programs() {
         return steps.stream()
                 .mapToLong(step -> step.command().contains("./parley cluster")
+                                || step.command().startsWith("roll ")
                         ? NODES_OF_A_CLUSTER
                         : step.command().contains("./parley") ? 1 : 0)
                 .sum();

@@ -23,6 +23,9 @@ final class ManualShell implements AutoCloseable {
     /** What a node tells now and then on a busy machine, which no page shows. */
     private static final String SLOW_START = "parley: not ready yet: ";
 
+    /** A command may also name the usual ports of a node's ZooKeeper. */
+    private static final List<Integer> ABOVE_THE_HTTP_PORT = List.of(0, 10_000, 15_000, 20_000);
+
     private static final String ANSWERED = "--- answered ---";
 
     private final int port;
@@ -111,7 +114,10 @@ final class ManualShell implements AutoCloseable {
     private String withFreePorts(String text) {
         String replaced = text;
         for (int node = 0; node < PORTS; node++) {
-            replaced = replaced.replaceAll("\\b707" + node + "\\b", Integer.toString(port + node));
+            for (int above : ABOVE_THE_HTTP_PORT) {
+                replaced = replaced.replaceAll(
+                        "\\b" + (7070 + node + above) + "\\b", Integer.toString(port + node + above));
+            }
         }
         return replaced;
     }
