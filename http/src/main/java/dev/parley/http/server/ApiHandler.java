@@ -84,6 +84,11 @@ final class ApiHandler extends Handler.Abstract {
         return true;
     }
 
+    /** The path as it was sent, by which everything is routed and judged: {@code /v1/kv/../../livez} is a key. */
+    static String pathOf(org.eclipse.jetty.server.Request sent) {
+        return Optional.ofNullable(sent.getHttpURI().getPath()).orElse("");
+    }
+
     private Request requestOf(org.eclipse.jetty.server.Request sent, JettyClient client, HeapShare.Part part) {
         HttpURI target = sent.getHttpURI();
         HttpFields fields = sent.getHeaders();
@@ -94,7 +99,7 @@ final class ApiHandler extends Handler.Abstract {
         }
         var head = new Request.Head(
                 sent.getMethod(),
-                Optional.ofNullable(target.getPath()).orElse(""),
+                pathOf(sent),
                 Optional.ofNullable(target.getQuery()).orElse(""),
                 target.getFragment() != null,
                 headers);

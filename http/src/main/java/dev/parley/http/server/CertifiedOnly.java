@@ -41,7 +41,7 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        if (isCertified(request) || isProbe(request)) {
+        if (isCertified(request) || PROBES.contains(ApiHandler.pathOf(request))) {
             return false;
         }
         if (request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
@@ -78,11 +78,5 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
             authorities = known;
         }
         return known;
-    }
-
-    /** By the path as it was sent, as the API takes it: {@code /v1/kv/../../livez} is a key. */
-    private static boolean isProbe(Request request) {
-        String path = request.getHttpURI().getPath();
-        return path != null && PROBES.contains(path);
     }
 }

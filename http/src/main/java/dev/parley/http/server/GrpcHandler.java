@@ -103,7 +103,7 @@ final class GrpcHandler extends Handler.Abstract {
             exchange.finish(EtcdFailure.stopped(), end);
         } catch (RuntimeException fault) {
             LOG.atError()
-                    .addKeyValue("path", Request.getPathInContext(request))
+                    .addKeyValue("path", ApiHandler.pathOf(request))
                     .setCause(fault)
                     .log("A request failed because of a bug.");
             exchange.finish(EtcdFailure.of(Code.INTERNAL, "the fault is in the node's log"), end);
@@ -123,7 +123,8 @@ final class GrpcHandler extends Handler.Abstract {
     }
 
     private static String rpcOf(Request request) {
-        return Request.getPathInContext(request).substring(1);
+        String path = ApiHandler.pathOf(request);
+        return path.startsWith("/") ? path.substring(1) : path;
     }
 
     private void serve(EtcdCall call, GrpcExchange exchange, Callback end) {

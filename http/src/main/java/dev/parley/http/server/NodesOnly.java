@@ -25,7 +25,7 @@ final class NodesOnly extends Handler.Abstract.NonBlocking {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
         if (tls.mode().takesPlainText()
-                || !Request.getPathInContext(request).startsWith(INTERNAL)
+                || !ApiHandler.pathOf(request).startsWith(INTERNAL)
                 || tls.isNode(shown(request))) {
             return false;
         }

@@ -27,6 +27,7 @@ import java.net.http.WebSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +91,30 @@ final class SecurePortTest {
                         .get(10, TimeUnit.SECONDS);
                 socket.abort();
             }
+        }
+    }
+
+    /** Jetty would decode and shorten the paths, or refuse to. */
+    @Test
+    void pathsAreTakenAsTheyWereSent() throws Exception {
+        Map<String, String> problems = Map.of(
+                "/v1/kv/../../internal/v1/join", "no-such-key",
+                "/v1/kv/%2e%2e/%2e%2e/internal/v1/join", "no-such-key",
+                "/v1/kv/%ff", "malformed-key",
+                "/internal/v1/../../v1/members", "wrong-secret");
+        try (TestServer server = start(TlsMode.REQUIRE);
+                Socket socket = client().getSocketFactory().createSocket("127.0.0.1", server.port())) {
+            Map<String, String> answered = new HashMap<>();
+            for (String path : problems.keySet()) {
+                socket.getOutputStream()
+                        .write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(US_ASCII));
+                String type = HttpReply.read(socket.getInputStream(), false)
+                        .json()
+                        .path("type")
+                        .asText();
+                answered.put(path, type.substring(type.lastIndexOf(':') + 1));
+            }
+            assertEquals(problems, answered);
         }
     }
 
