@@ -9,6 +9,8 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.state.RightsCache;
+import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Applied;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
@@ -17,10 +19,16 @@ import java.util.List;
 
 /** Turns stored entries into state, one after the other, and publishes each. */
 final class Applier {
-    /** What an entry means; {@link dev.parley.store.state.StateMachine#apply} in the product. */
+    /** What an entry means. */
     @FunctionalInterface
     interface Machine {
         Applied apply(StateMap map, long index, int entryBytes, LogEntry entry);
+
+        /** That of the product, for one replica. */
+        static Machine real() {
+            RightsCache rights = new RightsCache();
+            return (map, index, entryBytes, entry) -> StateMachine.apply(map, index, entryBytes, entry, rights);
+        }
     }
 
     /** What became of an entry. */

@@ -2,7 +2,6 @@ package dev.parley.store.replica;
 
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.replica.Replica.Refusal;
-import dev.parley.store.state.StateMachine;
 import dev.parley.store.storage.FullDiskWait;
 import dev.parley.store.storage.StateStore;
 import java.time.Duration;
@@ -72,7 +71,14 @@ final class ReplicaThread implements AutoCloseable {
         silentNanosMax = config.timing().lagMax().toNanos();
         log = parts.openLog().apply(inbox::offer);
         core = new ReplicaCore(
-                config, log, parts.store(), this::fetch, parts.ids(), now(), StateMachine::apply, new ReadBarriers());
+                config,
+                log,
+                parts.store(),
+                this::fetch,
+                parts.ids(),
+                now(),
+                Applier.Machine.real(),
+                new ReadBarriers());
         store = parts.store();
         snapshots = parts.snapshots();
         parts.store().onDamage((directory, damage) -> inbox.addUnbounded(core -> core.onDamage(directory, damage)));

@@ -21,9 +21,7 @@ import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The batch being applied: where it stands in the log and how far the revision has come in it. */
@@ -37,11 +35,12 @@ final class BatchContext {
     private Optional<List<Guard>> guards = Optional.empty();
     private Optional<Access.State> access = Optional.empty();
     private Optional<QuotaBook> quotas = Optional.empty();
-    private final Map<String, Rights> rights = new HashMap<>(2);
+    private final RightsCache rights;
     private String user = "";
 
     /** @param atMillis agreed time of the batch */
-    BatchContext(StateMap map, long index, String node, long atMillis) {
+    BatchContext(StateMap map, long index, String node, long atMillis, RightsCache rights) {
+        this.rights = rights;
         this.revision = ClusterState.revision(map);
         this.map = new HashingStateMap(map, revision);
         this.index = index;
@@ -109,12 +108,11 @@ final class BatchContext {
 
     /** What a user may do as of now. */
     Rights rightsOf(String name) {
-        return rights.computeIfAbsent(name, asked -> Access.rights(map, asked, revision));
+        return rights.of(name, map, revision, access());
     }
 
     void accessChanged() {
         access = Optional.empty();
-        rights.clear();
     }
 
     /** Read once per batch that changes keys of users. */

@@ -82,6 +82,11 @@ public final class StateMachine {
      * the map is not to be used any more.
      */
     public static Applied apply(StateMap map, long index, int entryBytes, LogEntry entry) {
+        return apply(map, index, entryBytes, entry, new RightsCache());
+    }
+
+    /** The same, and sooner when each entry of a log is applied with the same cache. */
+    public static Applied apply(StateMap map, long index, int entryBytes, LogEntry entry, RightsCache rights) {
         LogSize.add(map, index, entryBytes);
         return switch (entry) {
             case LogEntry.Open open -> {
@@ -90,12 +95,13 @@ public final class StateMachine {
             }
             case LogEntry.Batch batch ->
                 LogWriters.find(map, batch.writer())
-                        .map(writer -> applyInTurn(map, index, writer, batch))
+                        .map(writer -> applyInTurn(map, index, writer, batch, rights))
                         .orElseGet(() -> new Applied.UnknownWriter(batch.writer(), batch.number()));
         };
     }
 
-    private static Applied applyInTurn(StateMap map, long index, Writer writer, LogEntry.Batch batch) {
+    private static Applied applyInTurn(
+            StateMap map, long index, Writer writer, LogEntry.Batch batch, RightsCache rights) {
         long expected = writer.applied() + 1;
         if (batch.number() < expected) {
             return new Applied.Duplicate(writer.id(), batch.number());
@@ -105,7 +111,8 @@ public final class StateMachine {
         }
         // Before the commands: one of them may close this very writer.
         LogWriters.applied(map, writer, batch.number());
-        BatchContext run = new BatchContext(map, index, writer.node(), ClusterClock.advance(map, batch.atMillis()));
+        BatchContext run =
+                new BatchContext(map, index, writer.node(), ClusterClock.advance(map, batch.atMillis()), rights);
         List<Answer> answers = new ArrayList<>(batch.submissions().size());
         for (Submission submission : batch.submissions()) {
             answers.add(new Answer(answer(run, submission), run.revision()));

@@ -59,7 +59,7 @@ public enum CoreVariant {
                     READ_JOINS_BATCH_IN_FLIGHT,
                     READ_SATISFIED_BY_EARLIER_COPY,
                     READ_SATISFIED_BY_EARLIER_READ_INDEX,
-                    NO_POLL -> StateMachine::apply;
+                    NO_POLL -> Applier.Machine.real();
         };
     }
 

@@ -23,6 +23,7 @@ final class StateScript {
     static final int ENTRY_BYTES = 100;
 
     final TreeStateMap map;
+    private final RightsCache rights = new RightsCache();
     long index;
     long writer;
     long batches;
@@ -46,7 +47,7 @@ final class StateScript {
     }
 
     Applied apply(LogEntry entry) {
-        return StateMachine.apply(map, ++index, ENTRY_BYTES, entry);
+        return StateMachine.apply(map, ++index, ENTRY_BYTES, entry, rights);
     }
 
     Applied batch(long ofWriter, long number, Command... commands) {
