@@ -5,10 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +71,10 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     private final AuditLevel level;
     private final boolean alwaysOn;
     private final WhenFull whenFull;
+
+    /** By route, of which there are only so many, so that not every write takes its route apart. */
+    private final Map<String, Boolean> coversWrites = new ConcurrentHashMap<>();
+
     private final AuditFiles files;
     private final LongSupplier epochMillis;
     private final BlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
@@ -120,7 +126,9 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
 
     @Override
     public boolean covers(String route, boolean writes) {
-        return level.covers(route, writes);
+        return writes
+                ? coversWrites.computeIfAbsent(route, asked -> level.covers(asked, true))
+                : level.covers(route, false);
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.parley.http.api.access;
 
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Trail;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
@@ -67,6 +69,11 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
     }
 
     private Optional<Result> refusal(Caller caller, ClientCommand command) {
+        if (command instanceof Command.Put put
+                && put.lease() instanceof Command.LeaseChoice.None
+                && caller.hasRequired(Need.of(Verb.WRITE, AccessKind.KEY, put.key()))) {
+            return Optional.empty(); // the usual write, for which its route has asked already
+        }
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
             return Optional.empty(); // the replica says why

@@ -204,6 +204,11 @@ public final class Caller {
         needs.addIfAbsent(need);
     }
 
+    /** Whether the user was found to have this very right. */
+    public boolean hasRequired(Need need) {
+        return needs.contains(need);
+    }
+
     /**
      * As {@link #require}, for one of the watches that come and go on a stream.
      *
