@@ -36,6 +36,7 @@ final class StormWriter implements AutoCloseable {
     private final List<String> faults = new ArrayList<>();
     private final Map<LogIndex, String> seen = new HashMap<>();
     private LogIndex next = LogIndex.BEFORE_FIRST.next();
+    private boolean begun;
     private boolean asked;
     private boolean hinted;
     private boolean connected;
@@ -48,6 +49,14 @@ final class StormWriter implements AutoCloseable {
         connection = TestConnections.open(ensemble);
         UUID id = RecordedLog.logOf(LogFormation.form(connection, Optional.empty(), () -> true, UUID::randomUUID));
         log = ZooKeeperLog.open(connection, id, config, Optional.empty(), this::on);
+        begin();
+    }
+
+    /** A connection that is there already is told of while the log is opened, when it cannot be used yet. */
+    private synchronized void begin() {
+        begun = true;
+        read();
+        fill();
     }
 
     private synchronized void on(LogEvent event) {
@@ -90,8 +99,10 @@ final class StormWriter implements AutoCloseable {
             case LogEvent.ReadIndex e -> faults.add("an answer to no question: " + e);
         }
         notifyAll();
-        read();
-        fill();
+        if (begun) {
+            read();
+            fill();
+        }
     }
 
     private void answered(long ticket) {
