@@ -136,7 +136,11 @@ final class AgreedRights implements AutoCloseable {
 
     /** {@link Mode#OFF} while this node has no state, and has not heard that rights are enforced. */
     Mode mode() {
-        return are(Mode.ENFORCE) ? Mode.ENFORCE : are(Mode.OBSERVE) ? Mode.OBSERVE : Mode.OFF;
+        if (arePresumedEnforced()) {
+            return Mode.ENFORCE;
+        }
+        Optional<Known> now = known();
+        return now.isPresent() ? now.get().state().mode() : Mode.OFF;
     }
 
     /** Whether this is the mode of the cluster; false while this node knows nothing of it. */
