@@ -107,15 +107,24 @@ public final class NodeTls {
 
     /** Whether the other side of a connection showed the certificate of a node. */
     public boolean isNode(Certificate[] shown) {
+        return isTrusted(shown, current.nodes());
+    }
+
+    /** Whether it showed that of a client or a node. */
+    public boolean isClientOrNode(Certificate[] shown) {
+        return isTrusted(shown, current.everybody());
+    }
+
+    private static boolean isTrusted(Certificate[] shown, X509ExtendedTrustManager trust) {
         X509Certificate[] chain =
                 Arrays.stream(shown).filter(X509Certificate.class::isInstance).toArray(X509Certificate[]::new);
         if (chain.length == 0) {
             return false;
         }
         try {
-            current.nodes().checkClientTrusted(chain, "UNKNOWN");
+            trust.checkClientTrusted(chain, "UNKNOWN");
             return true;
-        } catch (CertificateException clientOrStranger) {
+        } catch (CertificateException stranger) {
             return false;
         }
     }

@@ -1,6 +1,5 @@
 package dev.parley.http.server;
 
-import dev.parley.coordination.tls.KnownAuthorities;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.etcd.EtcdFailure;
@@ -24,19 +23,17 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
     private static final String DETAIL = "This node serves only connections that show the certificate of a client;"
             + " the command line takes it from PARLEY_CERTIFICATE_FILE.";
 
-    /** The attribute of a connection that holds the authorities by which it was admitted. */
+    /** The attribute of a connection that holds the certificates by which it was admitted. */
     private static final String ADMITTED_BY = CertifiedOnly.class.getName();
 
     private final NodeTls tls;
     private final ServerErrors errors;
     private final LongSupplier nanos;
-    private volatile KnownAuthorities authorities;
 
     CertifiedOnly(NodeTls tls, ServerErrors errors, LongSupplier nanos) {
         this.tls = tls;
         this.errors = errors;
         this.nanos = nanos;
-        this.authorities = new KnownAuthorities(tls.certificates());
     }
 
     @Override
@@ -58,25 +55,15 @@ final class CertifiedOnly extends Handler.Abstract.NonBlocking {
      * authority. So each connection is checked once, and again when the node has read new certificates.
      */
     private boolean isCertified(Request request) {
-        KnownAuthorities now = authorities();
+        NodeCertificates now = tls.certificates(); // first, so that a reload meanwhile has the next request checked
         ConnectionMetaData connection = request.getConnectionMetaData();
         if (now.equals(connection.getAttribute(ADMITTED_BY))) {
             return true;
         }
-        boolean signed = now.haveSigned(NodesOnly.shown(request));
+        boolean signed = tls.isClientOrNode(NodesOnly.shown(request));
         if (signed) {
             connection.setAttribute(ADMITTED_BY, now);
         }
         return signed;
-    }
-
-    private KnownAuthorities authorities() {
-        NodeCertificates inUse = tls.certificates();
-        KnownAuthorities known = authorities;
-        if (!known.areThoseOf(inUse)) {
-            known = new KnownAuthorities(inUse);
-            authorities = known;
-        }
-        return known;
     }
 }
