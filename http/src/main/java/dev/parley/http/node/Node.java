@@ -8,6 +8,7 @@ import dev.parley.http.node.process.ProcessParts;
 import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.http.node.runtime.StartTask;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.http.server.ParleyHttp;
 import dev.parley.store.storage.DiskShortage;
@@ -114,7 +115,7 @@ public final class Node implements AutoCloseable {
         long deadline = parts.environment().nanos().getAsLong() + timeout.toNanos();
         while (!closed.get() && parts.environment().nanos().getAsLong() - deadline < 0) {
             if (parts.joined().isCompletedExceptionally()) {
-                NodeAssembly.join(parts.joined());
+                StartTask.result(parts.joined());
             }
             if (parts.replica().status().ready()) {
                 return true;

@@ -1,9 +1,5 @@
 package dev.parley.http.node;
 
-import dev.parley.coordination.config.ConfigChecker;
-import dev.parley.coordination.config.ConfigNotifier;
-import dev.parley.coordination.config.ConfigVoter;
-import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.LivenessReconciler;
@@ -15,11 +11,9 @@ import dev.parley.coordination.outgoing.BodySignature;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.NodeTls;
-import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.ZooKeeperTls;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.access.EnforcementMark;
-import dev.parley.http.api.cluster.SnapshotOffers;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.audit.AuditWriter;
@@ -32,24 +26,17 @@ import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.HaltOnFault;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.http.node.runtime.StartTask;
 import dev.parley.http.node.runtime.StopSignal;
-import dev.parley.http.node.snapshot.SnapshotFetch;
-import dev.parley.http.node.snapshot.SnapshotLender;
 import dev.parley.http.server.ParleyHttp;
-import dev.parley.store.table.TableStore;
-import dev.parley.store.view.ClusterEvents.Field;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,12 +62,7 @@ final class NodeAssembly {
     private final StoreFiles storeFiles;
     private final HaltOnFault faults = new HaltOnFault();
     private final OutgoingPost outgoing;
-
-    private CompletableFuture<Void> joined = CompletableFuture.completedFuture(null);
-
-    // What the HTTP server is asked for before the tables are open.
-    private final CompletableFuture<BootstrapCheck> bootstrap = new CompletableFuture<>();
-    private final CompletableFuture<SnapshotLender> lender = new CompletableFuture<>();
+    private final ReplicaAssembly agreed;
 
     NodeAssembly(NodeConfig config, String version, NodeEnvironment environment) {
         this.config = config;
@@ -92,6 +74,7 @@ final class NodeAssembly {
         this.outgoing = new OutgoingPost(
                 new Surroundings(config, replica)::rule, config.hooks().key().map(BodySignature::new));
         this.storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
+        this.agreed = new ReplicaAssembly(config, version, environment, opened, stop, replica, loops, storeFiles);
     }
 
     /** @throws StartFailure when the node cannot start; what was opened is closed again */
@@ -100,9 +83,7 @@ final class NodeAssembly {
             return assemble();
         } catch (RuntimeException failure) {
             stop.end();
-            bootstrap.cancel(false);
-            lender.cancel(false);
-            Node.awaitEnd(joined);
+            agreed.abandon();
             try {
                 opened.close();
             } catch (RuntimeException unwinding) {
@@ -179,9 +160,11 @@ final class NodeAssembly {
                 environment));
 
         // Both take their time, and neither needs the other to begin.
-        run("listen", http, () -> listen(self, cluster, state, gossip, board, processes, audit, mark));
+        StartTask.run("listen", http, () -> listen(self, cluster, state, gossip, board, processes, audit, mark));
         try {
-            join(self, cluster, directory, state, board, gossip);
+            agreed.open(self, cluster, directory, state, board, gossip, faults);
+            agreed.startLoops(self.node(), cluster, board.events(), gossip, outgoing);
+            tls.ifPresent(ours -> follow(ours, cluster, board.events()));
         } catch (RuntimeException failure) {
             http.handle((listening, refused) -> listening).join();
             throw failure;
@@ -200,89 +183,8 @@ final class NodeAssembly {
                 monitor,
                 processes,
                 auditRoots,
-                join(http),
-                joined));
-    }
-
-    /** Opens the tables, and begins to join the cluster. */
-    private void join(
-            PeerIdentity self,
-            ClusterAccess cluster,
-            NodeDirectory directory,
-            NodeState state,
-            StatusBoard board,
-            GossipParts gossip) {
-        List<String> others = urlsKnownOfOthers(self.node(), directory);
-        TableStore store = LocalTables.open(
-                directory.tables(),
-                config.storage(),
-                storeFiles.turns(),
-                others.isEmpty() && !isJoined(),
-                opened,
-                environment);
-        state.setAsideIn(directory.tables());
-        state.diskShortage(store::diskShortage);
-        state.logBytesMax(config.storage().logBytesMax());
-        Optional<UnfoundedLog> newLog = UnfoundedLog.in(directory.identity());
-        newLog.ifPresent(pending -> pending.checkTables(store, directory));
-        storeFiles.open(store);
-        bootstrap.complete(bootstrapCheck(cluster, directory, store, newLog));
-        lender.complete(opened.own(new SnapshotLender(storeFiles, replica, environment)));
-        var snapshots = new SnapshotFetch(
-                directory.tables(),
-                cluster.secret(),
-                cluster.peers(),
-                () -> Stream.concat(state.urlsOfOthers(self.node()).stream(), others.stream())
-                        .distinct()
-                        .toList(),
-                environment.ids(),
-                stop,
-                state::rebuild);
-        var way = new ClusterJoin(new ClusterJoin.Parts(
-                config,
-                cluster,
-                self,
-                version,
-                directory.zookeeper(),
-                store,
-                newLog,
-                snapshots,
-                lender.join(),
-                gossip.readIndexes(),
-                directory.identity(),
-                replica,
-                bootstrap.join(),
-                state,
-                board::isDraining,
-                storeFiles::share,
-                loops.part("leadership"),
-                opened,
-                faults,
-                environment,
-                environment.nanos().getAsLong(),
-                stop));
-        joined = new CompletableFuture<>();
-        run("joining", joined, () -> {
-            way.run();
-            return null;
-        });
-        opened.own(ConfigVoter.start(
-                replica,
-                self.node(),
-                ConfigChecker.withInstalledValidators(),
-                environment.nanos(),
-                new ConfigNotifier(gossip.forRequests().channels())));
-        EventLog events = board.events();
-        opened.own(EventPublisher.start(
-                replica, events, config.http().allowedHookHosts(), outgoing, loops.part("hooks"), environment));
-        var digests = new DigestWatch(
-                self.node(),
-                replica,
-                new PeerClient(cluster.secret(), cluster.peers())::get,
-                what -> events.add(Event.INTEGRITY, "digest_differs", "", new Field("what", what)),
-                storeFiles::giveUp);
-        loops.part("digests").execute(() -> digests.run(stop));
-        cluster.tls().ifPresent(tls -> follow(tls, cluster, events));
+                StartTask.result(http),
+                agreed.joined()));
     }
 
     private void follow(NodeTls tls, ClusterAccess cluster, EventLog events) {
@@ -292,11 +194,6 @@ final class NodeAssembly {
         };
         var watch = new CertificateWatch(tls, events, use, environment.epochMillis());
         loops.part("certificates").execute(() -> watch.run(stop));
-    }
-
-    /** By hearsay: there is a cluster, whatever this directory holds. */
-    private boolean isJoined() {
-        return config.zookeeper() instanceof ZooKeeperSettings.External external && !external.mayFound();
     }
 
     private NodeMonitor monitor(
@@ -317,52 +214,6 @@ final class NodeAssembly {
                 self, reconciler, replica, gossip.mesh(), state, board, working, loops, environment));
     }
 
-    private static <T> void run(String thread, CompletableFuture<T> end, Supplier<T> work) {
-        Thread.ofPlatform().daemon().name(thread).start(() -> {
-            try {
-                end.complete(work.get());
-            } catch (Throwable failure) {
-                end.completeExceptionally(failure);
-            }
-        });
-    }
-
-    /** The other nodes that are known without ZooKeeper: configured, or members when this node ran last. */
-    private List<String> urlsKnownOfOthers(String self, NodeDirectory directory) {
-        List<String> urls = new ArrayList<>();
-        if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded) {
-            embedded.others().forEach(peer -> urls.add(peer.url()));
-        }
-        new MemberFile(directory.gossip())
-                .read().stream()
-                        .filter(member -> !member.node().equals(self))
-                        .forEach(member -> urls.add(member.url()));
-        return List.copyOf(urls);
-    }
-
-    private BootstrapCheck bootstrapCheck(
-            ClusterAccess cluster, NodeDirectory directory, TableStore store, Optional<UnfoundedLog> newLog) {
-        boolean bringsData = newLog.map(UnfoundedLog::bringsData).orElse(false);
-        // Tables that are gone are no beginning: what they followed may be all that is left.
-        boolean hasFollowed =
-                store.log().isPresent() || directory.identity().knownLog().isPresent();
-        boolean followsLog = hasFollowed && !bringsData;
-        var client = new PeerClient(cluster.secret(), cluster.peers());
-        return switch (config.zookeeper()) {
-            case ZooKeeperSettings.External external ->
-                new BootstrapCheck(external.mayFound(), false, followsLog, bringsData, List.of(), client);
-            case ZooKeeperSettings.Embedded embedded ->
-                new BootstrapCheck(
-                        true,
-                        EmbeddedZooKeeper.holdsNoTransaction(
-                                cluster.embedded(directory.zookeeper()).orElseThrow()),
-                        followsLog,
-                        bringsData,
-                        embedded.others(),
-                        client);
-        };
-    }
-
     private ParleyHttp listen(
             PeerIdentity self,
             ClusterAccess cluster,
@@ -378,8 +229,8 @@ final class NodeAssembly {
                 config.otherSecrets(),
                 cluster.id(),
                 cluster.connectForOthers(),
-                bootstrap::join,
-                () -> lender.isDone() ? lender.join() : SnapshotOffers.none());
+                agreed::bootstrap,
+                agreed::snapshots);
         var clocks = new Environment(
                 environment.nanos(),
                 environment.epochMillis(),
@@ -388,14 +239,5 @@ final class NodeAssembly {
         var services =
                 new NodeServices(replica, state, internal, gossip.forRequests(), storeFiles, board, processes, clocks);
         return opened.own(port.listen(self.node(), cluster, services, audit, mark));
-    }
-
-    /** The failure itself, not wrapped. */
-    static <T> T join(CompletableFuture<T> future) {
-        try {
-            return future.join();
-        } catch (CompletionException failure) {
-            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
-        }
     }
 }
