@@ -88,6 +88,12 @@
   # Optional or required, PARLEY_TLS_CLIENT_CERTIFICATES
   #client-certificates: optional
 
+#access:
+  # What this node serves without a token while rights are enforced, beside the probes. With metrics that is
+  # /metrics, which names no key, and then also answers while the node starts or is cut off.
+  # A list, PARLEY_ACCESS_OPEN
+  #open:
+
 #audit:
   # Which requests are written to <data>/audit/audit.log: changes of rights, configuration, processes, hooks and
   # members; all writes; or all. Refused ones always are. Without it: changes, and nothing while the cluster has

@@ -42,9 +42,11 @@ record HttpPort(NodeConfig config, String version) {
                 .withEtcdPort(config.http().etcdPort())
                 .withHosts(hosts())
                 .withTls(cluster.tls())
-                .withClientCertificatesRequired(config.tls()
-                        .filter(TlsSettings::requiresClientCertificates)
-                        .isPresent());
+                .withAdmission(new HttpConfig.Admission(
+                        config.tls()
+                                .filter(TlsSettings::requiresClientCertificates)
+                                .isPresent(),
+                        config.http().opensMetrics()));
         try {
             return ParleyHttp.listen(http, services, audit, mark);
         } catch (AddressUnavailable unavailable) {

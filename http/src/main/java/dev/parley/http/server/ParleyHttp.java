@@ -94,8 +94,8 @@ public final class ParleyHttp implements AutoCloseable {
         AtomicBoolean stopping = new AtomicBoolean();
         WatcherRegistry watches = new WatcherRegistry(stopping::get);
         Meters meters = new Meters(node.replica(), node.facts(), node.board(), watches);
-        AccessControl access = AccessControl.follow(
-                node.replica(), node.environment(), config.cluster(), node.internal(), audit, mark);
+        AccessControl access =
+                AccessControl.follow(node.replica(), node.environment(), config, node.internal(), audit, mark);
         meters.audit(audit);
         NodeServices forCallers = node.with(new CallersReplica(node.replica(), access));
         Router router = new Router(Routes.all(config, forCallers, watches, meters, access));
@@ -127,7 +127,7 @@ public final class ParleyHttp implements AutoCloseable {
                 new GrpcHandler(access, Routes.etcd(config, forCallers, watches, access), hosts, heap, meters);
         List<Handler> handlers = new ArrayList<>();
         config.tls()
-                .filter(tls -> config.requiresClientCertificates())
+                .filter(tls -> config.admission().requiresCertificates())
                 .ifPresent(tls -> handlers.add(new CertifiedOnly(tls, errors, environment.nanos())));
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
         handlers.addAll(List.of(handler, grpc));

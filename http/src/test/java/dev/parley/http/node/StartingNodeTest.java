@@ -63,13 +63,20 @@ final class StartingNodeTest {
     }
 
     private Node start(boolean withZooKeeper) {
-        var sources = new ConfigSources()
-                .flag(Setting.DATA_DIRECTORY.key(), directory.toString())
+        return start(withZooKeeper, new ConfigSources());
+    }
+
+    private Node start(boolean withZooKeeper, ConfigSources sources) {
+        sources.flag(Setting.DATA_DIRECTORY.key(), directory.toString())
                 .flag(Setting.HTTP_PORT.key(), Integer.toString(port));
         if (!withZooKeeper) {
             sources.flag(Setting.ZOOKEEPER_CONNECT.key(), "127.0.0.1:" + (port + 1));
         }
         return Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
+    }
+
+    private static ConfigSources withOpenMetrics() {
+        return new ConfigSources().flag(Setting.ACCESS_OPEN.key(), "metrics");
     }
 
     /** @param request a method, a path and perhaps a body */
@@ -116,10 +123,20 @@ final class StartingNodeTest {
             };
             assertEquals(200, send("GET /v1/status", operator).statusCode());
             assertEquals(200, send("GET /livez").statusCode());
+            assertEquals(503, send("GET /metrics").statusCode());
             assertFalse(node.awaitReady(Duration.ZERO));
         }
-        try (Node node = start(true)) {
+        try (Node node = start(false, withOpenMetrics())) {
+            assertAllRefused();
+            assertTrue(send("GET /metrics").body().contains("parley_ready 0"), node::missing);
+        }
+        try (Node node = start(true, withOpenMetrics())) {
             assertTrue(node.awaitReady(PATIENCE));
+            assertEquals(200, send("GET /v1/kv/a", ann).statusCode());
+            assertEquals(201, send("PUT /v1/kv/salaries x", ann).statusCode());
+            String metrics = send("GET /metrics").body();
+            assertTrue(metrics.contains("parley_ready 1"), metrics);
+            assertFalse(metrics.contains("salaries") || metrics.contains("\"ann\""), metrics);
             assertEquals(401, send("GET " + CHAT).statusCode());
             assertEquals(204, send("PUT /v1/access {\"mode\":\"off\"}", ann).statusCode());
         }

@@ -51,7 +51,7 @@ final class CertifiedOnlyTest {
         server = TestServer.start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of())
                 .withTls(Optional.of(tls))
                 .withEtcdPort(Optional.of(etcdPort))
-                .withClientCertificatesRequired(true));
+                .withAdmission(new HttpConfig.Admission(true, false)));
     }
 
     @AfterEach

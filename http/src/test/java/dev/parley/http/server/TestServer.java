@@ -124,11 +124,9 @@ public final class TestServer implements AutoCloseable {
         return of(ParleyHttp.listen(LOCAL, services(replica, System::nanoTime), AuditLog.NONE, mark));
     }
 
-    /** @param nanos a clock that may run faster than others */
-    public static TestServer start(LongSupplier nanos) {
-        SingleNode node = SingleNode.start();
-        ParleyHttp http = ParleyHttp.listen(LOCAL, services(node.replica(), nanos));
-        return new TestServer(Optional.of(node), http, Set.of());
+    /** Before a replica that the caller closes. @param nanos a clock that may run faster than others */
+    public static TestServer start(Replica replica, LongSupplier nanos) {
+        return of(ParleyHttp.listen(LOCAL, services(replica, nanos)));
     }
 
     /** @param bytes of the heap that large bodies and answers may take together */
@@ -211,7 +209,7 @@ public final class TestServer implements AutoCloseable {
 
     static AccessControl access(NodeServices node) {
         return AccessControl.follow(
-                node.replica(), node.environment(), "test", node.internal(), AuditLog.NONE, EnforcementMark.inMemory());
+                node.replica(), node.environment(), LOCAL, node.internal(), AuditLog.NONE, EnforcementMark.inMemory());
     }
 
     private record Recording(CompletableFuture<Answer> answer) implements RequestDispatcher.Sender {

@@ -4,6 +4,7 @@ import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.Trail;
 import dev.parley.http.api.resource.UserLimit;
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
  */
 public final class AccessControl implements Caller.Judge, AutoCloseable {
     private final AgreedRights rights;
+    private final OpenRoutes openRoutes;
     private final Authenticator authenticator;
     private final InternalAnswers secrets;
     private final AuditLog audit;
@@ -42,6 +44,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     private AccessControl(
             AgreedRights rights,
+            OpenRoutes openRoutes,
             Authenticator authenticator,
             Tickets tickets,
             InternalAnswers secrets,
@@ -51,6 +54,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         this.auditsAlways = audit.isAlwaysOn();
         this.epochMillis = epochMillis;
         this.rights = rights;
+        this.openRoutes = openRoutes;
         this.authenticator = authenticator;
         this.tickets = tickets;
         this.secrets = secrets;
@@ -64,14 +68,15 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     public static AccessControl follow(
             Replica replica,
             Environment environment,
-            String cluster,
+            HttpConfig config,
             InternalAnswers secrets,
             AuditLog audit,
             EnforcementMark mark) {
         AgreedRights rights = new AgreedRights(replica, environment.nanos(), mark);
         AccessControl control = new AccessControl(
                 rights,
-                new Authenticator(rights, environment, cluster, secrets),
+                new OpenRoutes(config.admission().opensMetrics()),
+                new Authenticator(rights, environment, config.cluster(), secrets),
                 new Tickets(environment.secrets(), environment.epochMillis(), secrets),
                 secrets,
                 audit,
@@ -166,12 +171,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             return anybody(request.address(), basis, trail, proofOf(request, false));
         }
         boolean isPreflight = request.method().equals("OPTIONS");
-        boolean isOpen = isPreflight || route.isPresent() && RouteNeeds.isOpen(route.get());
-        if (!isPreflight && (route.isEmpty() || RouteNeeds.dependsOnRights(route.get())) && !isOperator(request)) {
+        boolean isOpen = isPreflight || route.isPresent() && openRoutes.isOpen(route.get());
+        if (!isPreflight && (route.isEmpty() || openRoutes.dependsOnRights(route.get())) && !isOperator(request)) {
             requireCurrent(); // first, because a token that this node does not know yet is not a wrong one
         }
         // Whoever asks whether the node lives must hear that, whatever else they show.
-        boolean isHeldBack = route.isEmpty() || !RouteNeeds.isForEverybody(route.get());
+        boolean isHeldBack = route.isEmpty() || !openRoutes.isForEverybody(route.get());
         Optional<Proof> proof = proofOf(request, isHeldBack);
         boolean shown = proof.isPresent() || request.hasHeader("Authorization");
         if (shown && proof.isEmpty()) {
@@ -292,7 +297,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     /** Asks for the rights that a route takes. @throws Problem when the caller lacks one */
     public void require(Caller caller, Request request, Route route, String rest) {
-        boolean isOpen = RouteNeeds.isOpen(route) || request.method().equals("OPTIONS"); // browsers ask without a token
+        boolean isOpen = openRoutes.isOpen(route) || request.method().equals("OPTIONS"); // browsers ask without a token
         if (caller != Caller.ANYBODY && !isOpen) {
             RouteNeeds.of(request, route, rest).forEach(caller::require);
         }

@@ -24,29 +24,6 @@ final class RouteNeeds {
 
     private RouteNeeds() {}
 
-    /** Whether nothing is told but that the node lives, or what a page looks like that asks for a token. */
-    static boolean isForEverybody(Route route) {
-        return switch (route.template()) {
-            case "/livez", "/readyz", "/health", "/version", "/chat", "/", "/console", "/console/<path>" -> true;
-            default -> false;
-        };
-    }
-
-    /** Whether users and their rights decide, for the route or for each of its calls. Nodes prove themselves by the cluster's secret. */
-    static boolean dependsOnRights(Route route) {
-        return !isForEverybody(route) && !route.template().startsWith("/internal/");
-    }
-
-    /** Whether anybody may ask, whatever the rights: the route is for everybody, or the request has its own proof. */
-    static boolean isOpen(Route route) {
-        return !dependsOnRights(route)
-                || switch (route.template()) {
-                    // Each call of the etcd API asks for its own rights.
-                    case "/v3/<path>", "/v3alpha/<path>", "/v3beta/<path>", "/v3/watch" -> true;
-                    default -> false;
-                };
-    }
-
     static List<Need> of(Request request, Route route, String rest) {
         Verb verb = request.changes() ? Verb.WRITE : Verb.READ;
         return switch (route.template()) {

@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param etcdPort another port to listen on
  * @param hosts the names that clients may use for this node
  * @param tls empty: every port takes plain text only
- * @param requiresClientCertificates whether a node with TLS refuses clients that show none
+ * @param admission what the operator demands of clients, or spares them
  */
 public record HttpConfig(
         String address,
@@ -39,7 +39,7 @@ public record HttpConfig(
         Optional<Integer> etcdPort,
         Hosts hosts,
         Optional<NodeTls> tls,
-        boolean requiresClientCertificates) {
+        Admission admission) {
     /**
      * Names of this node, beside those of the members and of this machine.
      *
@@ -51,6 +51,14 @@ public record HttpConfig(
             known = List.copyOf(known);
         }
     }
+
+    /**
+     * What differs from node to node in who is served. The rights are the same on all.
+     *
+     * @param requiresCertificates whether a node with TLS refuses clients that show none
+     * @param opensMetrics whether {@code /metrics} takes no right
+     */
+    public record Admission(boolean requiresCertificates, boolean opensMetrics) {}
 
     public HttpConfig {
         if (port < 0 || port > 65_535) {
@@ -76,38 +84,38 @@ public record HttpConfig(
                 Optional.empty(),
                 new Hosts(List.of(), true),
                 Optional.empty(),
-                false);
+                new Admission(false, false));
     }
 
     public HttpConfig withLimits(RequestLimits other) {
-        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, requiresClientCertificates);
+        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, admission);
     }
 
     public HttpConfig withSilenceMax(Duration other) {
-        return with(limits, other, hookHosts, heapBytes, etcdPort, hosts, tls, requiresClientCertificates);
+        return with(limits, other, hookHosts, heapBytes, etcdPort, hosts, tls, admission);
     }
 
     public HttpConfig withHookHosts(List<String> other) {
-        return with(limits, silenceMax, other, heapBytes, etcdPort, hosts, tls, requiresClientCertificates);
+        return with(limits, silenceMax, other, heapBytes, etcdPort, hosts, tls, admission);
     }
 
     public HttpConfig withHeapBytes(long other) {
-        return with(limits, silenceMax, hookHosts, other, etcdPort, hosts, tls, requiresClientCertificates);
+        return with(limits, silenceMax, hookHosts, other, etcdPort, hosts, tls, admission);
     }
 
     public HttpConfig withEtcdPort(Optional<Integer> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, other, hosts, tls, requiresClientCertificates);
+        return with(limits, silenceMax, hookHosts, heapBytes, other, hosts, tls, admission);
     }
 
     public HttpConfig withHosts(Hosts other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, tls, requiresClientCertificates);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, tls, admission);
     }
 
     public HttpConfig withTls(Optional<NodeTls> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, other, requiresClientCertificates);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, other, admission);
     }
 
-    public HttpConfig withClientCertificatesRequired(boolean other) {
+    public HttpConfig withAdmission(Admission other) {
         return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, other);
     }
 
@@ -119,7 +127,7 @@ public record HttpConfig(
             Optional<Integer> newPort,
             Hosts newHosts,
             Optional<NodeTls> newTls,
-            boolean newRequirement) {
+            Admission newAdmission) {
         return new HttpConfig(
                 address,
                 port,
@@ -134,6 +142,6 @@ public record HttpConfig(
                 newPort,
                 newHosts,
                 newTls,
-                newRequirement);
+                newAdmission);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
  * @param advertiseUrl where others reach this node
  * @param hosts names of this node, beside those that it knows anyway
  * @param allowPlaintext whether other machines are meant to reach it unprotected
+ * @param opensMetrics whether {@code /metrics} takes no right
  * @param stopDelay how long the port stays open when the node stops
  * @param corsOrigins {@code *} is any
  * @param hookHosts that hooks may be sent to; empty: what {@link #allowedHookHosts} says
@@ -19,6 +20,7 @@ public record HttpSettings(
         String advertiseUrl,
         List<String> hosts,
         boolean allowPlaintext,
+        boolean opensMetrics,
         Duration stopDelay,
         List<String> corsOrigins,
         List<String> hookHosts,
@@ -61,6 +63,7 @@ public record HttpSettings(
                 tls.map(given -> given.mode().url(url)).orElse(url),
                 sources.list(Setting.HTTP_HOSTS),
                 Boolean.parseBoolean(sources.required(Setting.HTTP_ALLOW_PLAINTEXT)),
+                sources.list(Setting.ACCESS_OPEN).contains("metrics"),
                 sources.duration(Setting.HTTP_STOP_DELAY, Duration.ZERO, STOP_DELAY_MAX),
                 sources.list(Setting.CORS_ORIGINS),
                 sources.list(Setting.HOOKS_HOSTS),

@@ -105,6 +105,12 @@ public enum Setting {
             "With required, the node serves only clients that show a certificate of an authority in clients-ca.pem or"
                     + " nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require. A certificate does"
                     + " not stand for a user."),
+    ACCESS_OPEN(
+            "access.open",
+            SettingType.OPEN_ROUTES,
+            "",
+            "What this node serves without a token while rights are enforced, beside the probes. With metrics that is"
+                    + " /metrics, which names no key, and then also answers while the node starts or is cut off."),
     AUDIT_LEVEL(
             "audit.level",
             SettingType.AUDIT_LEVEL,

@@ -25,6 +25,7 @@ enum SettingType {
     LABELS("a list", "a list of key=value, keys of letters, digits, '.', '_' and '-'"),
     NETWORKS("a list", "a list of networks such as 10.0.0.0/8 or of addresses"),
     HOSTS("a list", "a list of host names or addresses, each perhaps with :port"),
+    OPEN_ROUTES("a list", "a list of what is open to everybody, which can only be metrics"),
     COMMANDS("commands", "a name and a program with its arguments, as in name=[\"program\",\"argument\"]"),
     USER("a user", "a user or user:group, each a name or a number"),
     DURATION("a duration", "a whole number and a unit: 500ms, 30s, 5m or 1h"),
@@ -64,6 +65,7 @@ enum SettingType {
                 || this == LABELS
                 || this == NETWORKS
                 || this == HOSTS
+                || this == OPEN_ROUTES
                 || this == COMMANDS;
     }
 
@@ -82,6 +84,7 @@ enum SettingType {
             case PEERS -> ZooKeeperPeer.parse(value).isPresent();
             case NETWORKS -> Network.parse(value).isPresent();
             case HOSTS -> HOST_AND_PORT_SHAPE.matcher(value).matches();
+            case OPEN_ROUTES -> value.equals("metrics");
             case COMMANDS -> CommandSetting.parse(value).isPresent();
             case LABELS -> LABEL_SHAPE.matcher(value).matches();
             case USER -> USER_SHAPE.matcher(value).matches();
@@ -131,6 +134,7 @@ enum SettingType {
                     LABELS,
                     NETWORKS,
                     HOSTS,
+                    OPEN_ROUTES,
                     COMMANDS,
                     USER,
                     DURATION,

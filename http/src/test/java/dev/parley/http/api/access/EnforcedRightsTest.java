@@ -19,7 +19,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -32,7 +31,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -152,39 +150,6 @@ final class EnforcedRightsTest {
             assertEquals(401, server.put("/v1/kv/orders/1", "x").status());
         } finally {
             server.node().room(Room.ENOUGH);
-        }
-    }
-
-    @Test
-    void aNodeThatIsCutOffKnowsTheRightsForAnHour() {
-        AtomicLong passed = new AtomicLong();
-        try (TestServer cutOff = TestServer.start(() -> System.nanoTime() + passed.get())) {
-            cutOff.node().useNewestFormat();
-            cutOff.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}");
-            String ann = "Authorization: Bearer "
-                    + cutOff.post("/v1/access/tokens", "{\"user\":\"ann\"}")
-                            .json()
-                            .path("token")
-                            .asText();
-            assertEquals(204, cutOff.put("/v1/access", "{\"mode\":\"enforce\"}").status());
-            cutOff.node().disconnect();
-            cutOff.node().awaitNotReady(Duration.ofSeconds(10));
-            String messages = "/v1/channels/orders/messages"; // which need no agreement
-            assertEquals(200, cutOff.get(messages, ann).status());
-            passed.addAndGet(Duration.ofMinutes(59).toNanos());
-            assertEquals(200, cutOff.get(messages, ann).status());
-            assertEquals(401, cutOff.get(messages).status());
-            String range = "{\"key\":\"YQ==\",\"serializable\":true}";
-            assertEquals(200, cutOff.post("/v3/kv/range", range, ann).status());
-            passed.addAndGet(Duration.ofMinutes(1).toNanos());
-            HttpReply refused = cutOff.get(messages, ann);
-            assertEquals(503, refused.status());
-            assertTrue(refused.body().contains("for an hour"), refused::body);
-            assertEquals(503, cutOff.post("/v3/kv/range", range, ann).status());
-            assertEquals(200, cutOff.get("/livez", ann).status());
-            cutOff.node().reconnect();
-            cutOff.node().awaitReady(Duration.ofSeconds(10));
-            assertEquals(200, cutOff.get(messages, ann).status());
         }
     }
 

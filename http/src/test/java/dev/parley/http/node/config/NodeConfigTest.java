@@ -376,6 +376,20 @@ final class NodeConfigTest {
     }
 
     @Test
+    void onlyMetricsCanBeOpenedToEverybody() {
+        assertFalse(NodeConfig.from(new ConfigSources()).http().opensMetrics());
+        assertTrue(NodeConfig.from(new ConfigSources().flag("access.open", "metrics"))
+                .http()
+                .opensMetrics());
+
+        String refusal = assertThrows(
+                        ConfigException.class,
+                        () -> NodeConfig.from(new ConfigSources().flag("access.open", "metrics,status")))
+                .getMessage();
+        assertTrue(refusal.startsWith("access.open must be"), refusal);
+    }
+
+    @Test
     void furtherLinesAreAdmittedSecretsUnlessTheyAreRemarks() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("secret"),
