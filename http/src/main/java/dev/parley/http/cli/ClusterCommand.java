@@ -95,15 +95,15 @@ final class ClusterCommand implements Runnable {
                 .ifPresent(told -> told.forEach((setting, value) -> all.put(setting.key(), value)));
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll, "stop"));
         var ready = new CountDownLatch(nodes);
-        List<String> urls = IntStream.rangeClosed(1, nodes)
+        List<NodeConfig> started = IntStream.rangeClosed(1, nodes)
                 .mapToObj(number -> start(layout, number, secret, all, ready))
                 .toList();
         awaitQuietly(ready);
         if (dead.isEmpty() && !stopping.get()) {
-            security.ifPresent(nodes -> nodes.enforce(urls.getFirst(), AccessFile.firstLine(secret)));
+            NodeConfig first = started.getFirst();
+            security.ifPresent(nodes -> nodes.enforce(first.http().advertiseUrl(), AccessFile.firstLine(secret)));
             terminal.out().println("ready");
-            security.map(nodes -> nodes.hints(urls.getFirst()))
-                    .ifPresent(hints -> hints.forEach(terminal.out()::println));
+            security.map(nodes -> nodes.hints(first)).ifPresent(hints -> hints.forEach(terminal.out()::println));
         } else if (!stopping.get()) {
             throw failed(String.join(", ", dead) + " ended before the cluster was ready; the logs are " + data
                     + "/n*/parley.log");
@@ -119,12 +119,13 @@ final class ClusterCommand implements Runnable {
 
     /**
      * @param all what every node is told
-     * @return the address of the node
+     * @return the configuration of the node
      */
-    private String start(ClusterLayout layout, int number, Path secret, Map<String, String> all, CountDownLatch ready) {
+    private NodeConfig start(
+            ClusterLayout layout, int number, Path secret, Map<String, String> all, CountDownLatch ready) {
         Map<String, String> settings = layout.settings(number, secret);
         settings.putAll(all);
-        String url = url(settings);
+        NodeConfig config = config(settings);
         String name = layout.name(number);
         var node = NodeProcess.start(name, settings, line -> {
             if (line.startsWith("ready ")) {
@@ -134,16 +135,17 @@ final class ClusterCommand implements Runnable {
             }
         });
         processes.add(node);
-        terminal.out().println(name + " pid=" + node.pid() + " url=" + url);
+        terminal.out()
+                .println(name + " pid=" + node.pid() + " url=" + config.http().advertiseUrl());
         node.onExit(exitCode -> onExit(node, exitCode, ready));
-        return url;
+        return config;
     }
 
     /** The nodes read this environment, too, which may turn on TLS. */
-    private String url(Map<String, String> settings) {
+    private NodeConfig config(Map<String, String> settings) {
         ConfigSources sources = new ConfigSources().environment(terminal.environment());
         settings.forEach(sources::flag);
-        return NodeConfig.from(sources).http().advertiseUrl();
+        return NodeConfig.from(sources);
     }
 
     private void onExit(NodeProcess node, int exitCode, CountDownLatch ready) {

@@ -12,6 +12,7 @@ import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -62,10 +63,7 @@ final class DevCommand implements Runnable {
     public void run() {
         flags.warnOfSecrets(terminal.err());
         Map<Setting, String> defaults = new EnumMap<>(DEFAULTS);
-        Optional<SecureNodes> security = secure
-                ? Optional.of(SecureNodes.in(NodeConfig.from(flags.sources(DEFAULTS, terminal.environment()))
-                        .dataDirectory()))
-                : Optional.empty();
+        Optional<SecureNodes> security = secure ? Optional.of(SecureNodes.in(dataDirectory())) : Optional.empty();
         security.map(SecureNodes::settings).ifPresent(defaults::putAll);
         NodeConfig config = FreePorts.forOneNode(flags.sources(defaults, terminal.environment()));
         if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded
@@ -89,7 +87,7 @@ final class DevCommand implements Runnable {
         security.ifPresent(nodes -> nodes.enforce(url, secret(config)));
         terminal.out().println("ready  after " + sinceStart() + " s");
         terminal.out().println("url    " + url);
-        List<String> hints = security.map(nodes -> nodes.hints(url))
+        List<String> hints = security.map(nodes -> nodes.hints(config))
                 .orElse(List.of("try    curl -X PUT " + url.replace("http://", "") + "/v1/kv/greeting -d hello"));
         running.node()
                 .diskShortage()
@@ -97,6 +95,14 @@ final class DevCommand implements Runnable {
                 .orElse(hints)
                 .forEach(terminal.out()::println);
         running.join();
+    }
+
+    /** Settings of TLS are left out here: they can be judged only with the certificates that will be made in this directory. */
+    private Path dataDirectory() {
+        return NodeConfig.from(flags.sources(DEFAULTS, terminal.environment())
+                        .without(Setting.TLS_MODE)
+                        .without(Setting.TLS_CLIENT_CERTIFICATES))
+                .dataDirectory();
     }
 
     /** The cluster's, as a node on this machine knows it. */

@@ -5,7 +5,6 @@ import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.node.config.NodeConfig;
-import dev.parley.http.node.config.TlsSettings;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.server.AddressUnavailable;
@@ -43,10 +42,7 @@ record HttpPort(NodeConfig config, String version) {
                 .withHosts(hosts())
                 .withTls(cluster.tls())
                 .withAdmission(new HttpConfig.Admission(
-                        config.tls()
-                                .filter(TlsSettings::requiresClientCertificates)
-                                .isPresent(),
-                        config.http().opensMetrics()));
+                        config.requiresClientCertificates(), config.http().opensMetrics()));
         try {
             return ParleyHttp.listen(http, services, audit, mark);
         } catch (AddressUnavailable unavailable) {

@@ -8,6 +8,7 @@ import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.node.NodeIdentity;
+import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -130,10 +131,16 @@ public final class SecureNodes {
     }
 
     /** How to use a node, for people. */
-    public List<String> hints(String url) {
-        return List.of(
-                "try    curl --cacert " + authority + " -H @" + access + " -X PUT " + url + "/v1/kv/greeting -d hello",
-                "or     export PARLEY_ENDPOINT=" + url + " PARLEY_CA_FILE=" + authority + " PARLEY_ACCESS_FILE="
-                        + access);
+    public List<String> hints(NodeConfig node) {
+        String url = node.http().advertiseUrl();
+        String curl = "try    curl --cacert " + authority + " -H @" + access;
+        String export = "or     export PARLEY_ENDPOINT=" + url + " PARLEY_CA_FILE=" + authority + " PARLEY_ACCESS_FILE="
+                + access;
+        if (node.requiresClientCertificates()) {
+            Path client = authority.resolveSibling("client.pem");
+            curl += " --cert " + client;
+            export += " PARLEY_CERTIFICATE_FILE=" + client;
+        }
+        return List.of(curl + " -X PUT " + url + "/v1/kv/greeting -d hello", export);
     }
 }

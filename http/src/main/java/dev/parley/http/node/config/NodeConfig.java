@@ -40,6 +40,10 @@ public record NodeConfig(
 
     public record Requests(int queueMax) {}
 
+    public boolean requiresClientCertificates() {
+        return tls.filter(TlsSettings::requiresClientCertificates).isPresent();
+    }
+
     /** Whether no other machine can connect to any port of the node. */
     public boolean isForThisMachine() {
         return http.isLoopback()
