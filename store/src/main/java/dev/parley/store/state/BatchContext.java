@@ -33,7 +33,7 @@ final class BatchContext {
     private final List<RevisionRecord> revisions = new ArrayList<>();
     private long revision;
     private Optional<List<Guard>> guards = Optional.empty();
-    private Optional<Access.State> access = Optional.empty();
+    private Optional<Access.State> access;
     private Optional<QuotaBook> quotas = Optional.empty();
     private final RightsCache rights;
     private String user = "";
@@ -42,6 +42,7 @@ final class BatchContext {
     BatchContext(StateMap map, long index, String node, long atMillis, RightsCache rights) {
         this.rights = rights;
         this.revision = ClusterState.revision(map);
+        this.access = rights.stateAt(revision);
         this.map = new HashingStateMap(map, revision);
         this.index = index;
         this.node = node;
@@ -93,7 +94,7 @@ final class BatchContext {
         guards = Optional.empty();
     }
 
-    /** Read once per batch, because every command of a client depends on it. */
+    /** Read only after a change, because every command of a client depends on it. */
     Access.State access() {
         if (access.isEmpty()) {
             access = Optional.of(Access.state(map));
@@ -213,5 +214,6 @@ final class BatchContext {
         endQuotas();
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         map.end();
+        rights.keep(revision, access);
     }
 }

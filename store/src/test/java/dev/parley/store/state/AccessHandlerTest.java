@@ -85,6 +85,16 @@ final class AccessHandlerTest {
     }
 
     @Test
+    void rightsCountThatCameWithTheTablesOfAnotherNode() {
+        assertInstanceOf(Outcome.Stored.class, script.run(StateScript.put("a", "1")));
+        script.elsewhere(this::enforce);
+        assertEquals(new Outcome.Denied("write key a"), script.run(StateScript.put("a", "2")));
+        assertInstanceOf(Outcome.Stored.class, as("orders", StateScript.put("orders/7", "2")));
+        script.elsewhere(() -> user("ann", "orders"));
+        assertEquals(new Outcome.Denied("write key orders/7"), as("orders", StateScript.put("orders/7", "3")));
+    }
+
+    @Test
     void bothBranchesOfATransactionTakeTheirRights() {
         enforce();
         var missing = new Command.Comparison.OfNumber(

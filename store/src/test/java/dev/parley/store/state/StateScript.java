@@ -23,7 +23,7 @@ final class StateScript {
     static final int ENTRY_BYTES = 100;
 
     final TreeStateMap map;
-    private final RightsCache rights = new RightsCache();
+    private RightsCache rights = new RightsCache();
     long index;
     long writer;
     long batches;
@@ -48,6 +48,14 @@ final class StateScript {
 
     Applied apply(LogEntry entry) {
         return StateMachine.apply(map, ++index, ENTRY_BYTES, entry, rights);
+    }
+
+    /** The entries of these steps reach the state as they do when a node copies the tables of another: its cache sees none of them. */
+    void elsewhere(Runnable steps) {
+        RightsCache own = rights;
+        rights = new RightsCache();
+        steps.run();
+        rights = own;
     }
 
     Applied batch(long ofWriter, long number, Command... commands) {
