@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What {@code --secure} prints works as printed, also where the nodes require certificates of clients. */
 @Tag("processes")
 final class SecureFlagProcessTest {
-    private static final Map<String, String> REQUIRED = Map.of("PARLEY_TLS_CLIENT_CERTIFICATES", "required");
+    private static final Map<String, String> REQUIRED =
+            Map.of("PARLEY_TLS_MODE", "require", "PARLEY_TLS_CLIENT_CERTIFICATES", "required");
 
     @TempDir
     Path directory;
