@@ -517,9 +517,7 @@
        -->dev.parley.http.message.Problem,<!--
        -->dev.parley.http.message.WebSocketClosing,<!--
        -->dev.parley.http.node.NodeState,<!--
-       -->dev.parley.http.node.OfflineMaintenance,<!--
        -->dev.parley.http.node.PeerTransport,<!--
-       -->dev.parley.http.node.StoreFiles,<!--
        -->dev.parley.http.node.SwitchableReplica,<!--
        -->dev.parley.http.node.config.ConfigSources,<!--
        -->dev.parley.http.node.snapshot.SnapshotLender,<!--

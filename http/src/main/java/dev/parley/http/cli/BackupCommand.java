@@ -9,7 +9,7 @@ import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.console.KeyFile;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.ProgressLine;
-import dev.parley.http.node.OfflineMaintenance;
+import dev.parley.http.node.directory.OfflineMaintenance;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveKey;

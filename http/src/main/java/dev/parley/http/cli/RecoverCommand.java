@@ -5,7 +5,7 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.PrintingCommand;
-import dev.parley.http.node.OfflineMaintenance;
+import dev.parley.http.node.directory.OfflineMaintenance;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.parley.http.cli.console.KeyFile;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.PrintingCommand;
 import dev.parley.http.cli.output.ProgressLine;
-import dev.parley.http.node.OfflineMaintenance;
+import dev.parley.http.node.directory.OfflineMaintenance;
 import dev.parley.http.node.runtime.StartFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import dev.parley.coordination.zookeeper.server.ZooKeeperTls;
 import dev.parley.http.node.config.HttpSettings;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.directory.NodeIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -20,6 +20,8 @@ import dev.parley.coordination.zookeeper.server.ServerStartException;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.directory.NodeIdentity;
+import dev.parley.http.node.directory.UnfoundedLog;
 import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;

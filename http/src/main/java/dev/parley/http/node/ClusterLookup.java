@@ -5,6 +5,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Units;
+import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.runtime.CertificateWatch;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StopSignal;

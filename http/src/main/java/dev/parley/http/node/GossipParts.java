@@ -11,6 +11,7 @@ import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.zookeeper.log.ReadIndexService;
 import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.gossip.GossipServices;
+import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.data.Bytes;

@@ -1,6 +1,7 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.gossip.PeerAddress;
+import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;

@@ -2,6 +2,7 @@ package dev.parley.http.node;
 
 import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
 import dev.parley.http.api.cluster.NodeFacts;
+import dev.parley.http.node.directory.LocalTables;
 import dev.parley.store.storage.DiskShortage;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,6 +9,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
+import dev.parley.http.node.directory.NodeDirectory;
+import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StopSignal;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
+import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import java.io.IOException;

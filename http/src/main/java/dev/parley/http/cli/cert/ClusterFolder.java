@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.coordination.tls.Credentials;
 import dev.parley.coordination.tls.NodeCertificates;
-import dev.parley.http.node.NodeIdentity;
 import dev.parley.http.node.config.ZooKeeperPeer;
+import dev.parley.http.node.directory.NodeIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

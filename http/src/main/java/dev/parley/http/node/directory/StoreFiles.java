@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.store.log.LogIndex;
@@ -10,36 +10,35 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /** The files of the node's tables, from when they are open on. Asks for a flush rather than waiting for its time. */
-final class StoreFiles implements Checkpoints {
+public final class StoreFiles implements Checkpoints {
     private static final long LOOK_EVERY_NANOS = 5_000_000;
 
     private final Path scratch;
     private final LongSupplier nanos;
     private final CompletableFuture<TableStore> tables = new CompletableFuture<>();
-    private final AtomicReference<MaintenanceLock> turns = new AtomicReference<>(MaintenanceLock.FREE);
+    private volatile MaintenanceLock turns = MaintenanceLock.FREE;
 
     /** @param scratch directory on the disk of the tables */
-    StoreFiles(Path scratch, LongSupplier nanos) {
+    public StoreFiles(Path scratch, LongSupplier nanos) {
         this.scratch = scratch;
         this.nanos = nanos;
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return tables.isDone();
     }
 
-    void open(TableStore store) {
+    public void open(TableStore store) {
         tables.complete(store);
     }
 
     /** From now on the other nodes are asked. */
-    void share(MaintenanceLock among) {
-        turns.set(among);
+    public void share(MaintenanceLock among) {
+        turns = among;
     }
 
     @Override
@@ -49,7 +48,7 @@ final class StoreFiles implements Checkpoints {
 
     @Override
     public MaintenanceLock turns() {
-        return (duty, patience) -> turns.get().acquire(duty, patience);
+        return (duty, patience) -> turns.acquire(duty, patience);
     }
 
     @Override

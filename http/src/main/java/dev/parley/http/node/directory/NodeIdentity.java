@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.node.runtime.StartFailure;
@@ -26,7 +26,7 @@ public final class NodeIdentity {
 
     private final Path directory;
 
-    NodeIdentity(Path directory) {
+    public NodeIdentity(Path directory) {
         this.directory = directory;
     }
 
@@ -36,7 +36,7 @@ public final class NodeIdentity {
      *
      * @throws StartFailure when another node lives here
      */
-    String node(Optional<String> configured, RandomGenerator random) {
+    public String node(Optional<String> configured, RandomGenerator random) {
         if (configured.isPresent() && knownLog().isEmpty() && newLog().isEmpty()) {
             return read("node").equals(configured) ? configured.get() : write("node", configured.get());
         }
@@ -49,7 +49,7 @@ public final class NodeIdentity {
      * @param otherwise at the first start, when none is configured
      * @throws StartFailure when it is another one
      */
-    String cluster(Optional<String> configured, String otherwise) {
+    public String cluster(Optional<String> configured, String otherwise) {
         return agreed("cluster", configured, "cluster.id", () -> otherwise);
     }
 
@@ -64,54 +64,54 @@ public final class NodeIdentity {
     }
 
     /** The configured secret, or one made up here at the first start. */
-    String secret(Optional<String> configured, RandomGenerator random) {
+    public String secret(Optional<String> configured, RandomGenerator random) {
         return configured.or(() -> read("secret")).orElseGet(() -> write("secret", randomHex(random, SECRET_BYTES)));
     }
 
     /** Call it once for each start. */
-    EnforcementMark enforcement() {
+    public EnforcementMark enforcement() {
         return new EnforcementFile(directory.resolve("enforces-rights"));
     }
 
     /** The cluster of an earlier start. */
-    Optional<String> knownCluster() {
+    public Optional<String> knownCluster() {
         return read("cluster");
     }
 
     /** The log this node followed last, even when its tables are gone. */
-    Optional<String> knownLog() {
+    public Optional<String> knownLog() {
         return read("log");
     }
 
-    void rememberLog(String log) {
+    public void rememberLog(String log) {
         if (!read("log").equals(Optional.of(log))) {
             write("log", log);
         }
     }
 
     /** The newest processes that were this node, several because one may be killed soon after another. */
-    Optional<String> knownIncarnations() {
+    public Optional<String> knownIncarnations() {
         return read("incarnations");
     }
 
-    void rememberIncarnation(String incarnation) {
+    public void rememberIncarnation(String incarnation) {
         String all = incarnation + " " + knownIncarnations().orElse("");
         write("incarnations", all.substring(0, Math.min(all.length(), INCARNATIONS_CHARS_MAX)));
     }
 
     /** Where an external ZooKeeper was at the last start. */
-    Optional<String> knownZooKeeper() {
+    public Optional<String> knownZooKeeper() {
         return read("zookeeper");
     }
 
-    void rememberZooKeeper(String connect) {
+    public void rememberZooKeeper(String connect) {
         if (!read("zookeeper").equals(Optional.of(connect))) {
             write("zookeeper", connect);
         }
     }
 
     /** See {@link UnfoundedLog}. */
-    Optional<String> newLog() {
+    public Optional<String> newLog() {
         return read(NEW_LOG);
     }
 
@@ -120,7 +120,7 @@ public final class NodeIdentity {
     }
 
     /** It is founded; from now on the node founds none. */
-    void forgetNewLog() {
+    public void forgetNewLog() {
         try {
             Files.deleteIfExists(directory.resolve(NEW_LOG));
         } catch (IOException failure) {

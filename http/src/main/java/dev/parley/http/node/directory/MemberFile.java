@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.coordination.gossip.PeerAddress;
 import java.io.IOException;
@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The last known members, over restarts: a line {@code <node> <url>} for each. */
-final class MemberFile {
+public final class MemberFile {
     private final Path file;
 
     /** @param directory made when it is not there */
-    MemberFile(Path directory) {
+    public MemberFile(Path directory) {
         try {
             Files.createDirectories(directory);
         } catch (IOException failure) {
@@ -23,7 +23,7 @@ final class MemberFile {
     }
 
     /** Empty at the first start. */
-    List<PeerAddress> read() {
+    public List<PeerAddress> read() {
         try {
             return Files.exists(file)
                     ? Files.readAllLines(file).stream()
@@ -37,7 +37,7 @@ final class MemberFile {
         }
     }
 
-    void write(List<PeerAddress> members) {
+    public void write(List<PeerAddress> members) {
         NodeIdentity.replace(
                 file,
                 members.stream()

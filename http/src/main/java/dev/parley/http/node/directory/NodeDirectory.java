@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.http.node.process.ProcessDirectories;
 import dev.parley.http.node.runtime.StartFailure;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * Other users of the machine can read none of it.
  */
-final class NodeDirectory implements AutoCloseable {
+public final class NodeDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDirectory.class);
 
     /** What is set aside, such as {@code tables.damaged-1}, has one of these names and an addition. */
@@ -61,7 +61,7 @@ final class NodeDirectory implements AutoCloseable {
     }
 
     /** Makes it when it is not there. @throws StartFailure when another process has it, or it cannot be written */
-    static NodeDirectory open(Path path) {
+    public static NodeDirectory open(Path path) {
         try {
             DurableDirectories.create(path);
             boolean continued = Files.exists(path.resolve("identity"));
@@ -85,7 +85,7 @@ final class NodeDirectory implements AutoCloseable {
     }
 
     /** Of the directory, or of a file that the node keeps elsewhere: whose it is, when that is the reason. */
-    static StartFailure unusable(Path path, IOException failure) {
+    public static StartFailure unusable(Path path, IOException failure) {
         Optional<String> owner = failure instanceof AccessDeniedException denied
                 ? Optional.ofNullable(denied.getFile()).map(Path::of).flatMap(NodeDirectory::owner)
                 : Optional.empty();
@@ -131,40 +131,40 @@ final class NodeDirectory implements AutoCloseable {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    Path path() {
+    public Path path() {
         return path;
     }
 
     /** Whether a node lived here before. */
-    boolean isContinued() {
+    public boolean isContinued() {
         return continued;
     }
 
-    Path tables() {
+    public Path tables() {
         return path.resolve("tables");
     }
 
-    Path zookeeper() {
+    public Path zookeeper() {
         return path.resolve("zookeeper");
     }
 
-    Path gossip() {
+    public Path gossip() {
         return path.resolve("gossip");
     }
 
-    ProcessDirectories forProcesses() {
+    public ProcessDirectories forProcesses() {
         return new ProcessDirectories(path, path.resolve("processes"), path.resolve("processes.access"));
     }
 
-    Path audit() {
+    public Path audit() {
         return path.resolve("audit");
     }
 
-    Path certificates() {
+    public Path certificates() {
         return path.resolve("tls");
     }
 
-    NodeIdentity identity() {
+    public NodeIdentity identity() {
         return new NodeIdentity(path.resolve("identity"));
     }
 
@@ -172,7 +172,7 @@ final class NodeDirectory implements AutoCloseable {
      * Takes the permissions of other users from new files, until the node stops. Libraries make files without a way to say who may read them.
      * Nobody else reaches these meanwhile, but a copy of the directory would keep their permissions.
      */
-    void keepPrivate(StopSignal pause) {
+    public void keepPrivate(StopSignal pause) {
         do {
             restrict();
         } while (pause.of(RESTRICTED_EVERY));

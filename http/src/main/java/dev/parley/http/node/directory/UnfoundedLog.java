@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.log.LogFormation;
@@ -16,11 +16,11 @@ import java.util.function.BooleanSupplier;
  *
  * @param replaces whether it takes the place of the log in use; otherwise there must be none
  */
-record UnfoundedLog(UUID log, boolean replaces) {
+public record UnfoundedLog(UUID log, boolean replaces) {
     private static final String FOUND = "found ";
     private static final String REPLACE = "replace ";
 
-    static Optional<UnfoundedLog> in(NodeIdentity identity) {
+    public static Optional<UnfoundedLog> in(NodeIdentity identity) {
         return identity.newLog()
                 .map(text -> text.startsWith(REPLACE)
                         ? new UnfoundedLog(UUID.fromString(text.substring(REPLACE.length())), true)
@@ -32,19 +32,19 @@ record UnfoundedLog(UUID log, boolean replaces) {
     }
 
     /** Whether the tables brought their state with them and follow nobody. */
-    boolean bringsData() {
+    public boolean bringsData() {
         return !replaces;
     }
 
     /** @throws StartFailure when the tables are not the ones that were bound to it */
-    void checkTables(StateStore store, NodeDirectory directory) {
+    public void checkTables(StateStore store, NodeDirectory directory) {
         if (!store.log().equals(Optional.of(log))) {
             throw new StartFailure("the restore into " + directory.path()
                     + " was not finished; delete that directory and restore the backup again");
         }
     }
 
-    Formed form(EnsembleConnection connection, LogIndex applied, BooleanSupplier everyPeerIsFresh) {
+    public Formed form(EnsembleConnection connection, LogIndex applied, BooleanSupplier everyPeerIsFresh) {
         return replaces
                 ? LogFormation.refound(connection, log, applied)
                 : LogFormation.foundBehind(connection, log, applied, everyPeerIsFresh);

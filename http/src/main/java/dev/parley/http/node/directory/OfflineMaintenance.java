@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.http.node.runtime.NodeEnvironment;
@@ -32,6 +32,10 @@ public final class OfflineMaintenance {
         this.ambient = ambient;
     }
 
+    private static StartFailure refusal(StoreFailure failure) {
+        return new StartFailure(String.valueOf(failure.getMessage()), failure);
+    }
+
     // -- restore ----------------------------------------------------------------------------------------------------
 
     /** @param revision the newest one of the state in the directory */
@@ -62,7 +66,7 @@ public final class OfflineMaintenance {
                     throw new StartFailure(archive + " changed while it was read: " + damage);
             };
         } catch (StoreFailure failure) {
-            throw new StartFailure(failure.getMessage(), failure);
+            throw refusal(failure);
         }
     }
 
@@ -89,7 +93,7 @@ public final class OfflineMaintenance {
                     throw new StartFailure(archive + " is damaged, " + damaged + "; nothing was written");
             };
         } catch (StoreFailure failure) {
-            throw new StartFailure(failure.getMessage(), failure);
+            throw refusal(failure);
         }
     }
 
@@ -124,7 +128,7 @@ public final class OfflineMaintenance {
             new UnfoundedLog(log, true).writeTo(directory.identity());
             return new Recovered(former, log, position.applied().value(), position.revision());
         } catch (StoreFailure failure) {
-            throw new StartFailure(failure.getMessage(), failure);
+            throw refusal(failure);
         }
     }
 
@@ -142,7 +146,7 @@ public final class OfflineMaintenance {
         try {
             return Files.isDirectory(file.path()) ? directory(file.path()) : archive(file);
         } catch (StoreFailure failure) {
-            throw new StartFailure(failure.getMessage(), failure);
+            throw refusal(failure);
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.http.api.access.EnforcementMark;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.parley.http.node;
+package dev.parley.http.node.directory;
 
 import dev.parley.http.node.config.StorageSettings;
 import dev.parley.http.node.runtime.CloseStack;
@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens this node's tables. What does not verify is set aside, if there is another node to get it from. */
-final class LocalTables {
+public final class LocalTables {
     private static final Logger LOG = LoggerFactory.getLogger(LocalTables.class);
     private static final String ASIDE = ".damaged-";
 
@@ -32,7 +32,7 @@ final class LocalTables {
      * @param alone whether no other node is known that could have a copy
      * @throws StartFailure when they cannot be used; nothing was changed
      */
-    static TableStore open(
+    public static TableStore open(
             Path tables,
             StorageSettings storage,
             MaintenanceLock turns,
@@ -74,7 +74,7 @@ final class LocalTables {
     }
 
     /** Size of the files. One that is deleted meanwhile counts as empty. */
-    static long bytes(Path tables) {
+    public static long bytes(Path tables) {
         try (Stream<Path> files = Files.list(tables)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException failure) {
@@ -83,7 +83,7 @@ final class LocalTables {
     }
 
     /** The directories that were set aside so far; somebody should look at them and delete them. */
-    static List<String> setAside(Path tables) {
+    public static List<String> setAside(Path tables) {
         try (Stream<Path> beside = Files.list(tables.toAbsolutePath().getParent())) {
             return beside.map(path -> path.getFileName().toString())
                     .filter(name -> name.startsWith(tables.getFileName() + ASIDE))
