@@ -35,7 +35,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -229,17 +228,13 @@ final class EtcdRightsMatrixTest {
 
     private static String grpc(GrpcClient.Call open, EtcdCall call, String message, Duration patience)
             throws Exception {
-        try {
-            if (!message.isEmpty()) {
-                Message first = JsonMessages.next(
-                                JsonMessages.parser(message.getBytes(StandardCharsets.UTF_8)), call.request())
-                        .orElseThrow();
-                open.send(first);
-            }
-            open.finish();
-        } catch (ExecutionException ended) {
-            // The server may refuse a call before it has read anything, which its status tells below.
+        if (!message.isEmpty()) {
+            Message first = JsonMessages.next(
+                            JsonMessages.parser(message.getBytes(StandardCharsets.UTF_8)), call.request())
+                    .orElseThrow();
+            open.send(first);
         }
+        open.finish();
         try {
             await().atMost(patience)
                     .pollInterval(Duration.ofMillis(1))

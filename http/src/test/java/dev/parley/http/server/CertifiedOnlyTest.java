@@ -98,7 +98,7 @@ final class CertifiedOnlyTest {
         try (var grpc = new GrpcClient(port, client)) {
             var put =
                     PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
-            return grpc.call("etcdserverpb.KV/Put").sendUnlessEnded(put).end();
+            return grpc.call("etcdserverpb.KV/Put").send(put).end();
         }
     }
 

@@ -154,7 +154,7 @@ public final class GrpcClient implements AutoCloseable {
             while (framed.hasRemaining()) {
                 ByteBuffer part = framed.slice(framed.position(), Math.min(frameBytes, framed.remaining()));
                 framed.position(framed.position() + part.remaining());
-                stream.data(new DataFrame(stream.getId(), part, false)).get(10, TimeUnit.SECONDS);
+                write(part, false);
             }
             return this;
         }
@@ -163,20 +163,22 @@ public final class GrpcClient implements AutoCloseable {
             return send(message, Integer.MAX_VALUE);
         }
 
-        /** The server may end the call before it has read a message. */
-        public Call sendUnlessEnded(Message message) throws Exception {
-            try {
-                return send(message);
-            } catch (ExecutionException ended) {
-                return this;
-            }
-        }
-
         /** Says that there are no more messages. */
         public Call finish() throws Exception {
-            stream.data(new DataFrame(stream.getId(), BufferUtil.EMPTY_BUFFER, true))
-                    .get(10, TimeUnit.SECONDS);
+            write(BufferUtil.EMPTY_BUFFER, true);
             return this;
+        }
+
+        private void write(ByteBuffer bytes, boolean isLast) throws Exception {
+            try {
+                stream.data(new DataFrame(stream.getId(), bytes, isLast)).get(10, TimeUnit.SECONDS);
+            } catch (ExecutionException failure) {
+                // The server may end a call before it has read anything. The status tells why, as for any client of
+                // gRPC.
+                if (!stream.isReset() && !stream.isClosed()) {
+                    throw failure;
+                }
+            }
         }
 
         /** Reads nothing more. */

@@ -134,7 +134,7 @@ class GrpcHandlerTest {
         List<String> ends = new ArrayList<>();
         for (int i = 0; i < 11; i++) {
             HttpFields end = client.call("etcdserverpb.KV/Range", headers)
-                    .sendUnlessEnded(RangeRequest.getDefaultInstance())
+                    .send(RangeRequest.getDefaultInstance())
                     .end();
             ends.add(end.get("grpc-status") + " " + end.get("grpc-retry-pushback-ms"));
         }
