@@ -96,24 +96,25 @@ final class CutOffNodeTest {
     /** Clients of etcd try another node on this status. */
     @Test
     void grpcSaysUnavailableAfterTheHour() throws Exception {
-        try (GrpcClient grpc = new GrpcClient(server.port())) {
-            pass(59);
-            assertEquals("0", statusOfRange(grpc));
-            pass(1);
-            assertEquals("14", statusOfRange(grpc));
-        }
+        pass(59);
+        assertEquals("0", statusOfRange());
+        pass(1);
+        assertEquals("14", statusOfRange());
     }
 
-    private String statusOfRange(GrpcClient grpc) throws Exception {
+    /** Connects anew, because the server closes a connection whose client has shown no token while the clock jumped. */
+    private String statusOfRange() throws Exception {
         RangeRequest range = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("a"))
                 .setSerializable(true)
                 .build();
-        return grpc.callAs("etcdserverpb.KV/Range", EnforcedServer.bare(ann))
-                .send(range)
-                .finish()
-                .end()
-                .get("grpc-status");
+        try (GrpcClient grpc = new GrpcClient(server.port())) {
+            return grpc.callAs("etcdserverpb.KV/Range", EnforcedServer.bare(ann))
+                    .send(range)
+                    .finish()
+                    .end()
+                    .get("grpc-status");
+        }
     }
 
     @Test
