@@ -1,6 +1,7 @@
 package dev.parley.consistency.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.checker.Validity;
@@ -10,7 +11,6 @@ import dev.parley.consistency.json.Json;
 import dev.parley.consistency.run.StubStore.Bug;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,9 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What is resolved about writes that were never answered must be true, and the absence of a write must prove nothing. */
 @Execution(ExecutionMode.CONCURRENT)
 class OutcomeResolverTest {
+    /** Among so many, writes of every fate occur. A busy machine takes longer for them than the plan has. */
+    private static final int ACKNOWLEDGED_MIN = 600;
+
     private static RunOutcome run(StubStore store, String workload) throws InterruptedException {
         Plan plan = new Plan(workload, List.of(), Duration.ofMillis(2500), 6, 400, 11, Duration.ofSeconds(2));
-        return StubRuns.run(store.urls(), plan);
+        return StubRuns.run(store.urls(), plan, ACKNOWLEDGED_MIN);
     }
 
     private static List<HistoryEvent> resolved(RunOutcome outcome, Type type) {
@@ -49,11 +52,10 @@ class OutcomeResolverTest {
     void whatIsResolvedIsWhatHappened(String workload) throws InterruptedException {
         try (StubStore store = new StubStore(3, Bug.LOST_ANSWERS)) {
             RunOutcome outcome = run(store, workload);
-            Map<String, Boolean> fates = store.fates();
             resolved(outcome, Type.OK)
-                    .forEach(event -> assertEquals(true, fates.get(name(workload, event)), event::toString));
+                    .forEach(event -> assertTrue(store.tookEffect(name(workload, event)), event::toString));
             resolved(outcome, Type.FAIL)
-                    .forEach(event -> assertEquals(false, fates.get(name(workload, event)), event::toString));
+                    .forEach(event -> assertFalse(store.tookEffect(name(workload, event)), event::toString));
             assertEquals(workload.equals("set"), resolved(outcome, Type.FAIL).isEmpty());
         }
     }

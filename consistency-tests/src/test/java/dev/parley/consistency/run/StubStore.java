@@ -20,13 +20,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,7 +85,7 @@ public final class StubStore implements AutoCloseable {
         write(Map.of(key, value));
         return newest();
     });
-    private final Map<String, Boolean> fates = new ConcurrentHashMap<>();
+    private final Set<String> applied = new HashSet<>();
     private final AtomicLong asked = new AtomicLong();
     private long revision;
     private long writes;
@@ -113,9 +114,9 @@ public final class StubStore implements AutoCloseable {
                 .toList();
     }
 
-    /** Of writes that were never answered, by key, equals sign and value: whether they took effect. */
-    public Map<String, Boolean> fates() {
-        return Map.copyOf(fates);
+    /** @param put key, equals sign and value */
+    public synchronized boolean tookEffect(String put) {
+        return applied.contains(put);
     }
 
     private void handle(HttpExchange exchange, boolean lastNode) throws IOException {
@@ -278,9 +279,7 @@ public final class StubStore implements AutoCloseable {
     }
 
     private void lose(Put put, long number) {
-        String name = put.key() + "=" + put.value();
-        fates.put(name, false);
-        Runnable happen = () -> fates.merge(name, put(put).status() < 300, Boolean::logicalOr);
+        Runnable happen = () -> put(put);
         switch ((int) (number % 3)) {
             case 0 -> happen.run();
             case 1 ->
@@ -307,6 +306,7 @@ public final class StubStore implements AutoCloseable {
     }
 
     private Done written(Put put, boolean created) {
+        applied.add(put.key() + "=" + put.value());
         write(Map.of(put.key(), put.value()));
         if (bug == Bug.WRITES_TWICE && writes % 50 == 0) {
             write(Map.of(put.key(), put.value()));
