@@ -75,10 +75,10 @@ public interface ProcessHost extends AutoCloseable {
     /** It ended by itself and is started again after a pause. */
     record Ended(int restarts, String reason) implements Change {}
 
-    /** It ended well and, by its policy, is not started again. The host has forgotten it. */
+    /** It ended well and, by its policy, is not started again. The host forgets it after telling this. */
     record Finished(int restarts) implements Change {}
 
-    /** It ended or did not start, and is not started again: its policy, or its limit. The host has forgotten it. */
+    /** It ended or did not start, and is not started again: its policy, or its limit. The host forgets it after telling this. */
     record Failed(int restarts, String reason) implements Change {}
 
     /** Handed in when the host is made. Is told of each change, in order for one instance; must not block. */

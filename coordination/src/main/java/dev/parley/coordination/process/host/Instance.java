@@ -99,8 +99,9 @@ final class Instance {
         } catch (RuntimeException bug) {
             last = Optional.of(new ProcessHost.Failed(0, "supervision itself failed: " + bug));
         } finally {
-            around.forget().accept(this);
+            // In this order: an instance that is not held, and not known to have ended, is started again.
             last.ifPresent(this::tell);
+            around.forget().accept(this);
             stopped.complete(how);
         }
     }

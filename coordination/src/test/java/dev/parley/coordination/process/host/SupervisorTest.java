@@ -135,7 +135,7 @@ class SupervisorTest {
                 new Starting(2),
                 new Running(2),
                 new Failed(2, "crashed" + limit));
-        assertEquals(List.of(), supervisor.held());
+        await().atMost(LONG).until(() -> supervisor.held().isEmpty());
         assertEquals(3, kind.starts);
     }
 
@@ -157,7 +157,7 @@ class SupervisorTest {
         supervisor.start(assignment("a", RestartPolicy.TRANSIENT, 5), TestProcesses.NO_EFFECTS);
         kind.next().exit.complete(new InstanceExit.Finished());
         awaitChanges("a", new Starting(0), new Running(0), new Finished(0));
-        assertEquals(List.of(), supervisor.held());
+        await().atMost(LONG).until(() -> supervisor.held().isEmpty());
     }
 
     @Test
