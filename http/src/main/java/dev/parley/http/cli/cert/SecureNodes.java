@@ -36,8 +36,8 @@ public final class SecureNodes {
     private static final String CLUSTER = "parley";
     private static final String ADMINISTRATOR = "admin";
 
-    /** A cluster that has just begun takes no rights before its nodes have agreed on the format of the log. */
-    private static final Duration REPEATED_FOR = Duration.ofSeconds(30);
+    /** A cluster that has just begun takes no rights before its nodes have agreed on the format of the log, and may answer late. */
+    private static final Duration REPEATED_FOR = Duration.ofMinutes(1);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(20);
@@ -95,6 +95,10 @@ public final class SecureNodes {
         }
     }
 
+    /**
+     * Repeats a request that was refused for now (503) or has an unknown outcome (504). User and mode are the same after a second request,
+     * and nobody can use a token whose answer did not come.
+     */
     private static String send(HttpClient client, String proof, String method, String url, String body)
             throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
@@ -109,7 +113,8 @@ public final class SecureNodes {
                 if (answer.statusCode() < 300) {
                     return answer.body();
                 }
-                if (answer.statusCode() != 503 || System.nanoTime() - deadline >= 0) {
+                boolean mayPass = answer.statusCode() == 503 || answer.statusCode() == 504;
+                if (!mayPass || System.nanoTime() - deadline >= 0) {
                     throw new CertFailure("rights could not be enforced: " + answer.body());
                 }
                 Thread.sleep(PAUSE);
