@@ -71,14 +71,6 @@ final class UpgradeProcessTest {
         }
     }
 
-    private boolean isReady(int node) {
-        try {
-            return send(request(node, "/readyz")).statusCode() == 200;
-        } catch (IOException unanswered) {
-            return false;
-        }
-    }
-
     private HttpRequest.Builder request(int node, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + (port + node - 1) + path));
     }
@@ -105,15 +97,25 @@ final class UpgradeProcessTest {
         String trace = String.format("%032x", ++requests);
         String body =
                 "{\"name\":\"" + name + "\",\"kind\":\"heartbeat\",\"arguments\":{\"key\":\"beats/" + name + "\"}}";
+        HttpRequest.Builder request = request(node, "/v1/singletons?timeout=30s")
+                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01")
+                .POST(HttpRequest.BodyPublishers.ofString(body));
+        ParleyProcess.await("registration of " + name, () -> isCreated(request));
+        return trace;
+    }
+
+    /** False while the ensemble elects a leader, because the node that was stopped may have led it. Nothing was applied then. */
+    private boolean isCreated(HttpRequest.Builder request) {
         try {
-            HttpResponse<String> answer = send(request(node, "/v1/singletons?timeout=30s")
-                    .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01")
-                    .POST(HttpRequest.BodyPublishers.ofString(body)));
+            HttpResponse<String> answer = send(request);
+            if (answer.statusCode() == 503) {
+                return false;
+            }
             assertEquals(201, answer.statusCode(), answer.body());
+            return true;
         } catch (IOException unanswered) {
             throw new AssertionError(unanswered);
         }
-        return trace;
     }
 
     /** What the events of a process, as a node lists them, say they follow from. */
@@ -158,8 +160,6 @@ final class UpgradeProcessTest {
 
         ParleyProcess replacement = replace(nodes[3], 3);
         ParleyProcess.await("the newest level everywhere", () -> levels(1).equals(List.of(NEWEST, NEWEST, NEWEST)));
-        // The replaced node may have led the ensemble.
-        ParleyProcess.await("n2 serves", () -> isReady(2));
         ParleyProcess.await("the feature by itself", () -> {
             String name = "probe" + requests;
             String trace = register(2, name);
