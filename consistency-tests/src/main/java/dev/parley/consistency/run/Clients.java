@@ -45,12 +45,12 @@ public final class Clients {
     /**
      * Works until the time of the plan is over, and every operation has ended.
      *
-     * @param pending whether something has not happened yet that the run is for; then clients go on for up to as long again, or a
-     *     minute, because on a busy machine a node may take that long to come back
+     * @param pending whether something has not happened yet that the run is for; then clients go on for up to as long again, or three
+     *     minutes, because on a busy machine a node may take that long to come back
      */
     public void work(BooleanSupplier pending) throws InterruptedException {
         long end = System.nanoTime() + plan.time().toNanos();
-        long last = end + Math.max(plan.time().toNanos(), Duration.ofMinutes(1).toNanos());
+        long last = end + Math.max(plan.time().toNanos(), TestContext.READY_WITHIN.toNanos());
         start(() -> System.nanoTime() - end < 0 || pending.getAsBoolean() && System.nanoTime() - last < 0);
         join();
     }

@@ -6,6 +6,7 @@ import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.fault.Fault;
 import dev.parley.consistency.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 
 /** Lets the faults of a plan happen one after the other, each once before any of them is repeated, in an order that the seed decides. */
 final class FaultInjector {
-    private static final int RECOVERY_MILLIS_MAX = 15_000;
+    private static final Duration RECOVERY_MAX = Duration.ofSeconds(15);
     private static final int INTERVAL_MILLIS = 200;
 
     private final TestContext context;
@@ -88,8 +89,8 @@ final class FaultInjector {
             Optional.ofNullable(faults.get(name)).ifPresent(fault -> inject(name, fault, random, length));
             // Three times of four the cluster may recover before the next fault. Without that, a short run would see
             // little but refusals.
-            int recovery = random.nextInt(4) == 0 ? 0 : RECOVERY_MILLIS_MAX;
-            for (int waited = 0; waited < recovery && !context.areReady(); waited += INTERVAL_MILLIS) {
+            long until = System.nanoTime() + (random.nextInt(4) == 0 ? 0 : RECOVERY_MAX.toNanos());
+            while (System.nanoTime() - until < 0 && !context.areReady()) {
                 if (pause(INTERVAL_MILLIS)) {
                     return;
                 }
