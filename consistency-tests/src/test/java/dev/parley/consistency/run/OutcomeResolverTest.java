@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.checker.Validity;
+import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.history.HistoryEvent.Type;
 import dev.parley.consistency.json.Json;
@@ -14,49 +16,53 @@ import java.util.List;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is resolved about writes that were never answered must be true, and the absence of a write must prove nothing. */
 @Execution(ExecutionMode.CONCURRENT)
 class OutcomeResolverTest {
-    /** Among so many, writes of every fate occur. A busy machine takes longer for them than the plan has. */
-    private static final int ACKNOWLEDGED_MIN = 600;
-
-    private static RunOutcome run(StubStore store, String workload) throws InterruptedException {
-        Plan plan = new Plan(workload, List.of(), Duration.ofMillis(2500), 6, 400, 11, Duration.ofSeconds(2));
-        return StubRuns.run(store.urls(), plan, ACKNOWLEDGED_MIN);
+    /** Works in turns until writes were resolved in this way, because a busy machine makes too few writes in one turn. */
+    private static RunOutcome run(StubStore store, String workload, Type wanted) throws InterruptedException {
+        Plan plan = new Plan(workload, List.of(), Duration.ofMillis(2500), 6, 400, 11, Duration.ofSeconds(10));
+        return StubRuns.runSteps(store.urls(), plan, context -> {
+            long end = System.nanoTime() + TestContext.READY_WITHIN.toNanos();
+            context.prepare();
+            do {
+                context.clients().work(() -> false);
+                context.readEveryNode(Verdict.valid());
+            } while (resolved(context.history(), wanted).isEmpty() && System.nanoTime() - end < 0);
+        });
     }
 
-    private static List<HistoryEvent> resolved(RunOutcome outcome, Type type) {
-        return outcome.history().events().stream()
+    private static List<HistoryEvent> resolved(History history, Type type) {
+        return history.events().stream()
                 .filter(event ->
                         event.type() == type && event.fields().get("resolved").equals(Json.of(true)))
                 .toList();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"set", "versioned-register", "counter", "list-append"})
-    void aStoreThatDoesNotAnswerIsValid(String workload) throws InterruptedException {
+    @CsvSource({"set, OK", "versioned-register, OK", "counter, FAIL", "list-append, OK"})
+    void aStoreThatDoesNotAnswerIsValid(String workload, Type resolvable) throws InterruptedException {
         try (StubStore store = new StubStore(3, Bug.LOST_ANSWERS)) {
-            RunOutcome outcome = run(store, workload);
+            RunOutcome outcome = run(store, workload, resolvable);
             assertEquals(Validity.VALID, outcome.verdict().answer(), () -> outcome.verdict()
                     .findings()
                     .toString());
-            assertTrue(!resolved(outcome, workload.equals("counter") ? Type.FAIL : Type.OK)
-                    .isEmpty());
+            assertFalse(resolved(outcome.history(), resolvable).isEmpty());
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"set", "versioned-register"})
-    void whatIsResolvedIsWhatHappened(String workload) throws InterruptedException {
+    @CsvSource({"set, OK", "versioned-register, FAIL"})
+    void whatIsResolvedIsWhatHappened(String workload, Type rarest) throws InterruptedException {
         try (StubStore store = new StubStore(3, Bug.LOST_ANSWERS)) {
-            RunOutcome outcome = run(store, workload);
-            resolved(outcome, Type.OK)
+            History history = run(store, workload, rarest).history();
+            resolved(history, Type.OK)
                     .forEach(event -> assertTrue(store.tookEffect(name(workload, event)), event::toString));
-            resolved(outcome, Type.FAIL)
+            resolved(history, Type.FAIL)
                     .forEach(event -> assertFalse(store.tookEffect(name(workload, event)), event::toString));
-            assertEquals(workload.equals("set"), resolved(outcome, Type.FAIL).isEmpty());
+            assertEquals(workload.equals("set"), resolved(history, Type.FAIL).isEmpty());
         }
     }
 

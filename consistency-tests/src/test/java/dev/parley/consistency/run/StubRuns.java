@@ -16,10 +16,18 @@ final class StubRuns {
 
     /** Runs the workload that the plan is named after. */
     static RunOutcome run(List<URI> urls, Plan plan) throws InterruptedException {
-        return run(urls, plan, prefix -> Workloads.named(plan.name()).make(prefix, Path.of("none.jar")));
+        return run(urls, plan, workloadOf(plan));
+    }
+
+    static RunOutcome runSteps(List<URI> urls, Plan plan, Steps steps) throws InterruptedException {
+        return Runner.execute(new Endpoints(urls), plan, workloadOf(plan), steps);
     }
 
     static RunOutcome run(List<URI> urls, Plan plan, Function<String, Workload> workload) throws InterruptedException {
         return Runner.execute(new Endpoints(urls), plan, workload, Steps.underFaults(none -> Optional.empty()));
+    }
+
+    private static Function<String, Workload> workloadOf(Plan plan) {
+        return prefix -> Workloads.named(plan.name()).make(prefix, Path.of("none.jar"));
     }
 }
