@@ -6,6 +6,7 @@ import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.fault.Fault;
 import dev.parley.consistency.fault.Faults;
+import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.run.TestContext;
@@ -22,11 +23,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One node is alone for 30 s, without the others and without a quorum of ZooKeeper, while clients post messages on both sides, on the larger one far more.
+ * One node is alone for at least 30 s, without the others and without a quorum of ZooKeeper, while clients post messages on both sides, on the larger one far more.
  * Afterwards all nodes must show everything acknowledged. In every other round a node is killed while they catch up.
  */
 record ChatPartitionRound(Path directory) implements Round {
     private static final Duration APART = Duration.ofSeconds(30);
+    private static final Duration APART_LONGER_MAX = Duration.ofMinutes(2);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
     private static final Duration QUIET = Duration.ofSeconds(1);
     private static final int CLIENTS = 6;
@@ -91,22 +93,39 @@ record ChatPartitionRound(Path directory) implements Round {
         slow.set(alone);
         int begun = chat.history().events().size();
         context.pause(APART, APART);
+        // Posts that were under way at the cut weigh much on a busy machine, where few follow in 30 s.
+        long last = System.nanoTime() + APART_LONGER_MAX.toNanos();
+        Posts posts = Posts.of(chat.history(), begun, alone);
+        while (!posts.areFarApart() && System.nanoTime() - last < 0) {
+            context.pause(QUIET, QUIET);
+            posts = Posts.of(chat.history(), begun, alone);
+        }
         slow.set("");
-        List<HistoryEvent> posts = chat.history().events().stream()
-                .skip(begun)
-                .filter(event -> event.f().equals("post") && event.type() == HistoryEvent.Type.OK)
-                .toList();
         String proof = partition.evidence(context.cluster());
         partition.end(context.cluster());
         context.healed();
-        long there = posts.stream()
-                .filter(event -> event.fields().get("node").equals(Json.of(alone)))
-                .count();
-        long elsewhere = posts.size() - there;
-        String result = alone + " alone with " + there + " messages, the others with " + elsewhere;
-        if (proof.isEmpty() || there == 0 || elsewhere < RATIO_MIN * there) {
+        String result = alone + " alone with " + posts.there() + " messages, the others with " + posts.elsewhere();
+        if (proof.isEmpty() || !posts.areFarApart()) {
             throw new ClusterException(result + ": " + (proof.isEmpty() ? "no packets dropped" : proof));
         }
         return result;
+    }
+
+    /** How many posts were acknowledged during the partition, by the node that is alone and by the others. */
+    private record Posts(long there, long elsewhere) {
+        static Posts of(History history, int eventsBefore, String alone) {
+            List<HistoryEvent> posts = history.events().stream()
+                    .skip(eventsBefore)
+                    .filter(event -> event.f().equals("post") && event.type() == HistoryEvent.Type.OK)
+                    .toList();
+            long there = posts.stream()
+                    .filter(event -> event.fields().get("node").equals(Json.of(alone)))
+                    .count();
+            return new Posts(there, posts.size() - there);
+        }
+
+        boolean areFarApart() {
+            return there > 0 && elsewhere >= RATIO_MIN * there;
+        }
     }
 }
