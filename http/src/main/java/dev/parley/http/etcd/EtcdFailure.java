@@ -124,6 +124,9 @@ public final class EtcdFailure extends RuntimeException {
             case UPGRADE_UNFINISHED -> etcd(Code.UNAVAILABLE, "not capable");
             case TIMED_OUT -> timedOut();
             case NO_RIGHT -> denied();
+            case ENFORCEMENT_BEGAN ->
+                of(Code.UNAVAILABLE, "rights were turned on while the request waited; send it again")
+                        .passes();
             case BROKEN -> etcd(Code.DATA_LOSS, "corrupt cluster");
         };
     }

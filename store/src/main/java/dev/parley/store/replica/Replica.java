@@ -170,6 +170,8 @@ public interface Replica {
         STOPPING,
         /** The user lost a right while the request waited. */
         NO_RIGHT,
+        /** The request came while nobody had to say who asks, and rights were enforced before its turn. */
+        ENFORCEMENT_BEGAN,
         /** An invariant is broken on this node, see {@link Status#problem}. */
         BROKEN
     }

@@ -29,13 +29,13 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
     public void submit(Submission submission, Duration timeout, Consumer<Result> asking) {
         boolean changesRights = changesRights(submission.command());
         if (!changesRights && access.isOff()) {
-            replica.submit(submission, timeout, asking);
+            replica.submit(submission, timeout, withoutUser(asking));
             return;
         }
         Consumer<Result> answered = changesRights ? access.beforeNext(asking) : asking;
         Caller caller = Caller.current();
         if (caller == Caller.ANYBODY) {
-            replica.submit(submission, timeout, answered);
+            replica.submit(submission, timeout, changesRights ? answered : withoutUser(answered));
             return;
         }
         Optional<Result> refusal =
@@ -52,6 +52,20 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
         } else {
             replica.submit(located, timeout, told);
         }
+    }
+
+    /**
+     * A command without a user is denied when enforcement overtakes it. That says nothing about the rights of its client, whose token may
+     * not have been looked at.
+     */
+    private Consumer<Result> withoutUser(Consumer<Result> asking) {
+        return result -> {
+            if (result instanceof Result.Decided decided && decided.outcome() instanceof Outcome.Denied) {
+                access.beforeNext(asking).accept(new Result.NotApplied(Refusal.ENFORCEMENT_BEGAN));
+            } else {
+                asking.accept(result);
+            }
+        };
     }
 
     private static void tell(Trail trail, Result result) {

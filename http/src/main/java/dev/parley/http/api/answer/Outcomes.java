@@ -345,6 +345,8 @@ public final class Outcomes {
                         ProblemType.NOT_READY,
                         "All members must be upgraded first; format_level in /v1/members shows which are not.");
             case NO_RIGHT -> Problem.of(ProblemType.FORBIDDEN, "A right was withdrawn while the request waited.");
+            case ENFORCEMENT_BEGAN ->
+                Problem.of(ProblemType.NOT_READY, "Rights were turned on while the request waited; send it again.");
             case TIMED_OUT -> Problem.of(ProblemType.TIMED_OUT, "The time given ran out first.");
             case STOPPING -> Problem.of(ProblemType.STOPPING, "The node is stopping; ask another one.");
             case BROKEN -> Problem.of(ProblemType.BROKEN, "The node found an invariant broken; see /v1/status.");
