@@ -71,6 +71,15 @@ final class UpgradeProcessTest {
         }
     }
 
+    private boolean listens(int node) {
+        try {
+            send(request(node, "/livez"));
+            return true;
+        } catch (IOException unanswered) {
+            return false;
+        }
+    }
+
     private HttpRequest.Builder request(int node, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + (port + node - 1) + path));
     }
@@ -180,6 +189,7 @@ final class UpgradeProcessTest {
         ParleyProcess back = started(ParleyProcess.startWith(former, directory, node(3)));
         Path log = directory.resolve("data/n3/parley.log");
         ParleyProcess.await("a word about the format", () -> contains(log, "entry-of-newer-format"));
+        ParleyProcess.await("n3 listens", () -> listens(3));
         assertEquals(503, send(request(3, "/readyz")).statusCode());
         assertEquals(200, send(request(1, "/readyz")).statusCode());
         assertTrue(back.isAlive(), "its ZooKeeper server is a third of the quorum");
