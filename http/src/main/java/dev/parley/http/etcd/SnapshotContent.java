@@ -125,7 +125,6 @@ final class SnapshotContent {
         }
     }
 
-    /** As of the revision; what is left of them may be newer. */
     private List<SnapshotLease> leases(long revision) {
         List<SnapshotLease> leases = new ArrayList<>();
         view.scan(Keyspace.LEASE, KeyRange.ALL, revision, false, (name, version) -> {

@@ -5,7 +5,7 @@ import java.util.UUID;
 
 /**
  * An immutable state to read from, at any revision from the compaction revision to the position's. Any thread. Holds
- * files until closed. Cells may be newer than the position.
+ * files until closed. Keys and cells are one snapshot: both are exactly as the log entry at the position left them.
  */
 public interface StateView extends MapView, AutoCloseable {
     StateStore.Position position();

@@ -2,11 +2,11 @@ package dev.parley.store.table;
 
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.table.file.Disk;
+import dev.parley.store.table.file.Layer.CellEntry;
 import dev.parley.store.table.file.Layer.CellState;
 import dev.parley.store.table.file.Table;
 import dev.parley.store.table.file.TableInfo;
 import dev.parley.store.table.file.TableWriter;
-import java.util.Map;
 import java.util.Optional;
 
 /** Makes a frozen memtable a table, and the position it was frozen at durable. In the background. */
@@ -37,11 +37,11 @@ record FlushRun(Disk disk, Catalog catalog, int spillBytes, MemTable frozen, Pos
     static TableInfo write(Disk disk, long number, int spillBytes, MemTable frozen) {
         try (TableWriter writer = new TableWriter(disk, number, spillBytes, frozen.entries())) {
             frozen.forEachVersionAndRecord(writer::put);
-            for (Map.Entry<byte[], CellState> cell : frozen.allCells()) {
-                switch (cell.getValue()) {
+            for (CellEntry cell : frozen.allCells()) {
+                switch (cell.state()) {
                     case CellState.Present present ->
-                        writer.put(cell.getKey(), present.content().unsafeArray());
-                    case CellState.Removed removed -> writer.putRemovedCell(cell.getKey());
+                        writer.put(cell.key(), present.content().unsafeArray());
+                    case CellState.Removed removed -> writer.putRemovedCell(cell.key());
                 }
             }
             return writer.finish();

@@ -12,6 +12,7 @@ import dev.parley.store.data.Version;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.table.file.EncodedKeys;
+import dev.parley.store.table.file.Layer;
 import dev.parley.store.table.file.Table;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +24,12 @@ import java.util.function.BiConsumer;
  * result; any thread reads the newest published state in a view. Confined to the owner thread, except for {@link #view}.
  */
 final class LayeredState implements StateMap, ReadThrough {
-    /** Everything that a view is made of, replaced as a whole. The layers are held once for it. */
-    private record Published(UUID store, Position position, Layers layers, EmptyRanges empty) {}
+    /**
+     * Everything that a view is made of, replaced as a whole. The layers are held once for it.
+     *
+     * @param active the snapshot of the active memtable at {@code position}
+     */
+    private record Published(UUID store, Position position, Layers layers, Layer active, EmptyRanges empty) {}
 
     private final BiConsumer<UUID, String> damaged;
     private volatile Published published;
@@ -48,7 +53,8 @@ final class LayeredState implements StateMap, ReadThrough {
     }
 
     private static Published of(UUID store, Position position, List<Table> tables) {
-        return new Published(store, position, new Layers(new MemTable(), Optional.empty(), tables), new EmptyRanges());
+        Layers layers = new Layers(new MemTable(), Optional.empty(), tables);
+        return new Published(store, position, layers, layers.active().snapshot(), new EmptyRanges());
     }
 
     private static LayeredMap newest(Published state) {
@@ -101,7 +107,8 @@ final class LayeredState implements StateMap, ReadThrough {
 
     /** Shows readers everything written so far, as of this position. */
     void publish(Position position) {
-        published = new Published(published.store(), position, published.layers(), published.empty());
+        Layers layers = published.layers();
+        published = new Published(published.store(), position, layers, layers.active().snapshot(), published.empty());
         whole = true;
     }
 
@@ -126,6 +133,7 @@ final class LayeredState implements StateMap, ReadThrough {
                         shown.store(),
                         shown.position(),
                         shown.layers(),
+                        shown.active(),
                         shown.empty(),
                         damage -> damaged.accept(shown.store(), damage));
             }
@@ -135,9 +143,14 @@ final class LayeredState implements StateMap, ReadThrough {
         }
     }
 
-    /** Goes on with other layers that hold the same state, and takes over the caller's hold on them. */
+    /**
+     * Goes on with other layers that hold the same state, and takes over the caller's hold on them. The active memtable may differ only
+     * while everything {@linkplain #isPublished is published}.
+     */
     void replaceLayers(Layers layers) {
-        replace(new Published(published.store(), published.position(), layers, published.empty()));
+        // A flush or merge can finish in the middle of an entry, whose cells a new snapshot would expose.
+        Layer active = whole ? layers.active().snapshot() : published.active();
+        replace(new Published(published.store(), published.position(), layers, active, published.empty()));
     }
 
     /** Goes on with another state, see the constructor. Open views keep the former one. */

@@ -45,6 +45,13 @@ final class Layers {
         return all;
     }
 
+    /** The same as {@link #all}, with a snapshot in place of the memtable that is being written. */
+    List<Layer> withActive(Layer snapshot) {
+        Layer[] layers = all.toArray(new Layer[0]);
+        layers[0] = snapshot;
+        return List.of(layers);
+    }
+
     /** @return false when the last holder has let go: there are newer layers */
     boolean retain() {
         for (int held = holders.get(); held > 0; held = holders.get()) {

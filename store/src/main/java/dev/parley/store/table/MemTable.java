@@ -7,16 +7,12 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.Version;
 import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer;
-import java.util.Arrays;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * What is not in a table yet. The owner thread writes, any thread reads. All versions of a key are in one place, found by its
- * hash: every write begins by looking for what it replaces, and most find nothing here.
+ * What is not in a table yet. The owner thread writes; other threads read a {@link #snapshot}, or the memtable itself once it is frozen.
+ * All versions of a key are in one place, found by its hash: every write begins by looking for what it replaces, and most find nothing here.
  */
 final class MemTable implements Layer {
     /** What a cell costs on the heap beside its bytes, roughly. */
@@ -29,8 +25,7 @@ final class MemTable implements Layer {
 
     private final MemVersions ofCluster = new MemVersions();
     private final RecordRun records = new RecordRun();
-    private final ConcurrentNavigableMap<byte[], CellState> cells =
-            new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+    private CellTree cells = CellTree.EMPTY;
     private long cellBytes;
     private long entries;
 
@@ -52,7 +47,9 @@ final class MemTable implements Layer {
     }
 
     void putCell(Bytes name, Bytes content) {
-        CellState former = cells.put(EncodedKeys.cell(name), new CellState.Present(content));
+        byte[] key = EncodedKeys.cell(name);
+        CellState former = cells.get(key).orElse(REMOVED);
+        cells = cells.with(key, new CellState.Present(content));
         cellBytes += CELL_BYTES + name.size() + content.size();
         if (former instanceof CellState.Present(Bytes replaced)) {
             cellBytes -= CELL_BYTES + name.size() + replaced.size();
@@ -61,7 +58,7 @@ final class MemTable implements Layer {
     }
 
     void removeCell(Bytes name) {
-        cells.put(EncodedKeys.cell(name), REMOVED);
+        cells = cells.with(EncodedKeys.cell(name), REMOVED);
         cellBytes += CELL_BYTES + name.size();
         entries++;
     }
@@ -88,7 +85,7 @@ final class MemTable implements Layer {
 
     @Override
     public Optional<CellState> cell(Probe probe) {
-        return Optional.ofNullable(cells.get(probe.key()));
+        return cells.get(probe.key());
     }
 
     @Override
@@ -98,20 +95,15 @@ final class MemTable implements Layer {
 
     @Override
     public Iterator<CellEntry> cells(byte[] from, byte[] to) {
-        Iterator<Map.Entry<byte[], CellState>> entries =
-                cells.subMap(from, to).entrySet().iterator();
-        return new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                return entries.hasNext();
-            }
+        return cells.range(from, to);
+    }
 
-            @Override
-            public CellEntry next() {
-                Map.Entry<byte[], CellState> next = entries.next();
-                return new HeapCell(next.getKey(), next.getValue());
-            }
-        };
+    /**
+     * Returns this memtable with its cells as they are now. Later versions and records still show through; readers exclude them by
+     * revision. Called on the owner thread; any thread may read the result.
+     */
+    Layer snapshot() {
+        return new Snapshot(this, cells);
     }
 
     /** Told of an entry as a table has it; its content is a part of {@code chunk}. */
@@ -126,9 +118,34 @@ final class MemTable implements Layer {
         records.forEach(visitor);
     }
 
-    Iterable<Map.Entry<byte[], CellState>> allCells() {
-        return cells.entrySet();
+    Iterable<CellEntry> allCells() {
+        return cells.all();
     }
 
-    private record HeapCell(byte[] key, CellState state) implements CellEntry {}
+    private record Snapshot(MemTable table, CellTree tree) implements Layer {
+        @Override
+        public Optional<Version> version(Probe probe) {
+            return table.version(probe);
+        }
+
+        @Override
+        public Optional<RevisionRecord> record(long revision) {
+            return table.record(revision);
+        }
+
+        @Override
+        public Iterator<VersionEntry> versions(byte[] from, byte[] to, boolean reverse) {
+            return table.versions(from, to, reverse);
+        }
+
+        @Override
+        public Optional<CellState> cell(Probe probe) {
+            return tree.get(probe.key());
+        }
+
+        @Override
+        public Iterator<CellEntry> cells(byte[] from, byte[] to) {
+            return tree.range(from, to);
+        }
+    }
 }

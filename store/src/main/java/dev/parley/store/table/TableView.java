@@ -9,6 +9,7 @@ import dev.parley.store.data.Version;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.table.file.Layer;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,15 +28,16 @@ final class TableView implements StateView {
     /**
      * Takes over a hold on {@code layers}.
      *
+     * @param active the snapshot of their active memtable that was taken at {@code position}
      * @param empty of the state that they hold
      * @param damaged told of what does not verify
      */
-    TableView(UUID store, Position position, Layers layers, EmptyRanges empty, Consumer<String> damaged) {
+    TableView(UUID store, Position position, Layers layers, Layer active, EmptyRanges empty, Consumer<String> damaged) {
         this.store = store;
         this.position = position;
         this.layers = layers;
         this.damaged = damaged;
-        this.map = new LayeredMap(layers.all(), position.revision(), empty);
+        this.map = new LayeredMap(layers.withActive(active), position.revision(), empty);
     }
 
     @Override
