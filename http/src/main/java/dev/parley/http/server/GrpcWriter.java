@@ -22,15 +22,17 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Sends the messages of one call, and in trailers how it ended. Any thread; messages are sent one at a time. */
+/**
+ * Sends the messages of one call, and in trailers how it ended. Any thread; messages are sent one at a time.
+ *
+ * <p>A message and the trailers never share a write. Jetty would queue both at once, and because flow control holds back only DATA frames,
+ * the trailers would overtake a message that has to wait for the client's window.
+ */
 final class GrpcWriter {
     private static final String STATUS = "grpc-status";
 
     /** Before each message: a byte that says whether it is compressed, and its length in four. */
     static final int HEAD_BYTES = 5;
-
-    /** Of HTTP/2, unless a client allows more. */
-    private static final int FRAME_BYTES_MAX = 16 << 10;
 
     /** What is written at once. A client that takes a large message slowly differs so from one that takes nothing. */
     private static final int PIECE_BYTES = 64 << 10;
@@ -75,7 +77,7 @@ final class GrpcWriter {
             while (framed.hasRemaining()) {
                 ByteBuffer piece = framed.slice(framed.position(), Math.min(PIECE_BYTES, framed.remaining()));
                 framed.position(framed.position() + piece.remaining());
-                write(false, piece);
+                write(piece);
             }
         } finally {
             writing.unlock();
@@ -86,9 +88,9 @@ final class GrpcWriter {
      * Waits until the client has taken it. A client that takes nothing loses the stream, or the connection if that takes nothing at all:
      * they hold memory that other calls need.
      */
-    private void write(boolean last, ByteBuffer piece) {
+    private void write(ByteBuffer piece) {
         Callback.Completable written = new Callback.Completable();
-        response.write(last, piece, written);
+        response.write(false, piece, written);
         if (!isDoneInTime(written)) {
             var late = new TimeoutException("the client took nothing for 60s");
             lost.run();
@@ -148,21 +150,12 @@ final class GrpcWriter {
     }
 
     /**
-     * Sends the only answer and the end at once, so that they can leave in one packet. It is not refused for want of memory, because
-     * the call is done: a read has taken its room before, and other answers are small.
+     * Sends the only answer, and then the trailers. The answer is not refused for want of memory, because the call is done: a read has
+     * taken its room before, and other answers are small.
      */
     void finish(Message answer, Callback callback) {
-        tellOnce(HttpStatus.OK_200);
-        if (HEAD_BYTES + answer.getSerializedSize() > FRAME_BYTES_MAX) {
-            write(answer); // Jetty would send the trailers behind the first frame
-            finish(callback);
-            return;
-        }
-        ByteBuffer framed = framed(answer);
-        response.setTrailersSupplier(() -> trailers);
-        trailers.put(STATUS, "0");
-        write(true, framed);
-        callback.succeeded();
+        write(answer);
+        finish(callback);
     }
 
     /** Ends a stream that has sent everything. */

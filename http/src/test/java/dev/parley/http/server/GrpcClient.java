@@ -32,6 +32,8 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /** One connection by which calls of gRPC are made. */
 public final class GrpcClient implements AutoCloseable {
+    private static final int WIDE_WINDOW = Integer.MAX_VALUE - (64 << 10);
+
     private final HTTP2Client client = new HTTP2Client();
     private final String address;
     private final Session session;
@@ -89,12 +91,16 @@ public final class GrpcClient implements AutoCloseable {
 
     /** All that a client sends for a call, which lets the server send as much as it likes: it opens the windows of HTTP/2 wide. */
     static byte[] rawCall(String path, Message request) {
+        return rawCall(path, request, WIDE_WINDOW);
+    }
+
+    /** The same call, but the server may send only {@code streamWindow} bytes of its answer before it gets a window update. */
+    static byte[] rawCall(String path, Message request, int streamWindow) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-        int wide = Integer.MAX_VALUE - (64 << 10);
-        ByteBuffer window = ByteBuffer.allocate(6).putShort((short) 4).putInt(wide);
+        ByteBuffer window = ByteBuffer.allocate(6).putShort((short) 4).putInt(streamWindow);
         frame(all, 4, 0, 0, window.array());
-        frame(all, 8, 0, 0, ByteBuffer.allocate(4).putInt(wide).array());
+        all.writeBytes(rawWindowUpdate(0, WIDE_WINDOW));
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         List<String> fields = List.of(
                 ":method",
@@ -124,6 +130,13 @@ public final class GrpcClient implements AutoCloseable {
                 1,
                 message.put((byte) 0).putInt(content.length).put(content).array());
         return all.toByteArray();
+    }
+
+    /** @param stream 0 for the window of the connection */
+    static byte[] rawWindowUpdate(int stream, int bytes) {
+        ByteArrayOutputStream update = new ByteArrayOutputStream();
+        frame(update, 8, 0, stream, ByteBuffer.allocate(4).putInt(bytes).array());
+        return update.toByteArray();
     }
 
     private static void frame(ByteArrayOutputStream to, int type, int flags, int stream, byte[] payload) {

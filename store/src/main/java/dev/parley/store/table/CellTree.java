@@ -70,13 +70,15 @@ final class CellTree {
         if (left != null && left.height > height(right) + 1) {
             Node inner = left.right;
             return inner != null && inner.height > height(left.left)
-                    ? inner.withChildren(left.withChildren(left.left, inner.left), node.withChildren(inner.right, right))
+                    ? inner.withChildren(
+                            left.withChildren(left.left, inner.left), node.withChildren(inner.right, right))
                     : left.withChildren(left.left, node.withChildren(inner, right));
         }
         if (right != null && right.height > height(left) + 1) {
             Node inner = right.left;
             return inner != null && inner.height > height(right.right)
-                    ? inner.withChildren(node.withChildren(left, inner.left), right.withChildren(inner.right, right.right))
+                    ? inner.withChildren(
+                            node.withChildren(left, inner.left), right.withChildren(inner.right, right.right))
                     : right.withChildren(node.withChildren(left, inner), right.right);
         }
         return node.withChildren(left, right);

@@ -108,7 +108,8 @@ final class LayeredState implements StateMap, ReadThrough {
     /** Shows readers everything written so far, as of this position. */
     void publish(Position position) {
         Layers layers = published.layers();
-        published = new Published(published.store(), position, layers, layers.active().snapshot(), published.empty());
+        published = new Published(
+                published.store(), position, layers, layers.active().snapshot(), published.empty());
         whole = true;
     }
 

@@ -28,7 +28,8 @@ final class CellTreeTest {
 
     private static List<Map.Entry<Integer, CellState>> entries(Iterator<CellEntry> cells) {
         List<Map.Entry<Integer, CellState>> entries = new ArrayList<>();
-        cells.forEachRemaining(cell -> entries.add(Map.entry(ByteBuffer.wrap(cell.key()).getInt(), cell.state())));
+        cells.forEachRemaining(
+                cell -> entries.add(Map.entry(ByteBuffer.wrap(cell.key()).getInt(), cell.state())));
         return entries;
     }
 

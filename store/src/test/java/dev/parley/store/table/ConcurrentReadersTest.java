@@ -72,7 +72,9 @@ final class ConcurrentReadersTest {
             assertEquals(value(revision, number), live.value());
             assertEquals(revision, view.revision(revision).orElseThrow().atMillis());
             assertTrue(view.revision(newest + 1).isEmpty());
-            assertEquals(newest, Long.parseLong(view.cell(Bytes.utf8("entry")).orElseThrow().utf8()));
+            assertEquals(
+                    newest,
+                    Long.parseLong(view.cell(Bytes.utf8("entry")).orElseThrow().utf8()));
             reads.incrementAndGet();
         }
     }

@@ -71,7 +71,8 @@ final class ViewIsolationTest {
                     RangeRead.Content.VALUES);
             var read = assertInstanceOf(
                     RangeReader.Answer.Read.class, RangeReader.read(view, all, bytes -> {}, OptionalLong.empty()));
-            assertEquals(read.newest(), read.found().items().getFirst().version().modRevision());
+            assertEquals(
+                    read.newest(), read.found().items().getFirst().version().modRevision());
         }
     }
 
