@@ -1,11 +1,16 @@
 package dev.parley.http.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.runtime.StopSignal;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -24,6 +29,7 @@ final class BootstrapCheck {
     private final boolean bringsData;
     private final List<ZooKeeperPeer> others;
     private final PeerClient client;
+    private final Map<ZooKeeperPeer, Word> lastAnswers = new ConcurrentHashMap<>();
 
     /**
      * @param mayBegin whether the configuration lets this node found a log
@@ -71,6 +77,34 @@ final class BootstrapCheck {
         return Optional.empty();
     }
 
+    /**
+     * Returns a peer that has data and runs in an ensemble of other servers than those configured here, unless another such peer confirms
+     * the configured ones. New servers with a longer list would copy the data, and could then form a majority of their own.
+     */
+    Optional<ZooKeeperPeer> peerOfAnotherEnsemble(int ownServerId) {
+        Optional<ZooKeeperPeer> differing = Optional.empty();
+        for (ZooKeeperPeer peer : others) {
+            // The answer that ended the wait for a first formation counts even if that peer has gone silent since.
+            Optional<Set<Integer>> reported = of(peer).or(() -> Optional.ofNullable(lastAnswers.get(peer)))
+                    .filter(word -> word.followsLog() || !word.zookeeperEmpty())
+                    .flatMap(Word::otherServers);
+            Set<Integer> expected = new HashSet<>(otherServerIds());
+            expected.add(ownServerId);
+            expected.remove(peer.serverId());
+            if (reported.equals(Optional.of(expected))) {
+                return Optional.empty();
+            }
+            if (reported.isPresent()) {
+                differing = Optional.of(peer);
+            }
+        }
+        return differing;
+    }
+
+    List<Integer> otherServerIds() {
+        return others.stream().map(ZooKeeperPeer::serverId).toList();
+    }
+
     boolean followsLog() {
         return followsLog.get();
     }
@@ -83,17 +117,36 @@ final class BootstrapCheck {
         return zookeeperBeganEmpty;
     }
 
-    /** What a peer says of itself. */
-    private record Word(boolean followsLog, boolean bringsData, boolean zookeeperEmpty, String log) {}
+    /**
+     * What a peer says of itself.
+     *
+     * @param otherServers the ids in its ensemble, without its own; empty if it runs a release that does not report them
+     */
+    private record Word(
+            boolean followsLog,
+            boolean bringsData,
+            boolean zookeeperEmpty,
+            String log,
+            Optional<Set<Integer>> otherServers) {}
+
+    private static Optional<Set<Integer>> serverIds(JsonNode array) {
+        Set<Integer> ids = new HashSet<>();
+        array.forEach(id -> ids.add(id.asInt()));
+        return array.isArray() ? Optional.of(ids) : Optional.empty();
+    }
 
     private Optional<Word> of(ZooKeeperPeer peer) {
         return switch (client.get(peer.url(), InternalApi.FRESHNESS)) {
-            case PeerClient.Reply.Answer(var content) ->
-                Optional.of(new Word(
+            case PeerClient.Reply.Answer(var content) -> {
+                var word = new Word(
                         content.path("follows_log").asBoolean(true),
                         content.path("brings_data").asBoolean(false),
                         content.path("zookeeper_empty").asBoolean(false),
-                        content.path("log").asText("")));
+                        content.path("log").asText(""),
+                        serverIds(content.path("other_servers")));
+                lastAnswers.put(peer, word);
+                yield Optional.of(word);
+            }
             case PeerClient.Reply.Forbidden forbidden -> Optional.empty();
             case PeerClient.Reply.Nothing nothing -> Optional.empty();
         };

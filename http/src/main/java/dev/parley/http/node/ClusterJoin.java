@@ -22,6 +22,7 @@ import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.UnfoundedLog;
+import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -184,9 +185,21 @@ final class ClusterJoin {
                 yield parts.freshness()
                         .isFirstFormation(parts.pause())
                         .filter(first -> embedded.others().isEmpty() || canListen(embedded.self()))
-                        .map(first -> new Ensemble.Embedded(own(serve(config, first))));
+                        .map(first -> {
+                            new EnsembleGuard(parts.config().dataDirectory())
+                                    .admit(embedded, () -> requireSameEnsembleAsPeers(embedded));
+                            return new Ensemble.Embedded(own(serve(config, first)));
+                        });
             }
         };
+    }
+
+    private void requireSameEnsembleAsPeers(ZooKeeperSettings.Embedded embedded) {
+        if (parts.newLog().isEmpty()) {
+            parts.freshness().peerOfAnotherEnsemble(embedded.serverId()).ifPresent(peer -> {
+                throw new StartFailure(words.otherEnsemble(peer));
+            });
+        }
     }
 
     /**

@@ -124,7 +124,7 @@ final class InternalApi implements InternalAnswers {
                 BootstrapCheck now = freshness.get();
                 yield "{\"cluster\":\"" + cluster + "\",\"follows_log\":" + now.followsLog() + ",\"brings_data\":"
                         + now.bringsData() + ",\"zookeeper_empty\":"
-                        + now.zookeeperBeganEmpty() + ",\"log\":\""
+                        + now.zookeeperBeganEmpty() + ",\"other_servers\":" + now.otherServerIds() + ",\"log\":\""
                         + now.log().map(UUID::toString).orElse("") + "\"}";
             }
             case JOIN ->

@@ -47,6 +47,12 @@ record JoinMessages(NodeConfig config, PeerHttp peerHttp) {
                 + ", or of a log that this cluster gave up; choose an empty directory with --data";
     }
 
+    String otherEnsemble(ZooKeeperPeer peer) {
+        return "zookeeper.embedded.peers names other servers than the ensemble of " + peerHttp.url(peer.url())
+                + " has, and cannot change an existing ensemble; use the list that the cluster was founded with, or add"
+                + " this node with --join";
+    }
+
     String urls(List<ZooKeeperPeer> peers) {
         return peers.stream().map(peer -> peerHttp.url(peer.url())).collect(Collectors.joining(", "));
     }

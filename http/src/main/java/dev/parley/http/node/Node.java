@@ -4,6 +4,8 @@ import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.process.ProcessParts;
 import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.NodeEnvironment;
@@ -71,7 +73,19 @@ public final class Node implements AutoCloseable {
      * @throws StartFailure when the node cannot start; what was opened is closed again
      */
     public static Node open(NodeConfig config, String version, NodeEnvironment environment) {
-        return new NodeAssembly(config, version, environment).open();
+        Optional<ZooKeeperSettings.Embedded> stored =
+                config.zookeeper() instanceof ZooKeeperSettings.Embedded configured
+                        ? new EnsembleGuard(config.dataDirectory()).override(configured)
+                        : Optional.empty();
+        Node node = new NodeAssembly(stored.map(config::withZooKeeper).orElse(config), version, environment).open();
+        // The node's log file is open only now.
+        stored.ifPresent(
+                ensemble -> LOG.atWarn()
+                        .addKeyValue("server_id", ensemble.serverId())
+                        .addKeyValue("peers", ensemble.peers())
+                        .log(
+                                "zookeeper.embedded.peers or server-id is missing or names other servers; using the stored ensemble"));
+        return node;
     }
 
     public String id() {

@@ -107,6 +107,25 @@ final class BootstrapCheckTest {
         assertEquals(Optional.empty(), freshness(false, true, nobody()).peerOfAnotherLog(log));
     }
 
+    @Test
+    void aListOfOtherServersIsNoticedUnlessAPeerWithDataConfirmsIt() throws IOException {
+        ZooKeeperPeer agrees = server(1, "{\"follows_log\":true,\"other_servers\":[2,3]}");
+        ZooKeeperPeer differs = server(2, "{\"follows_log\":true,\"other_servers\":[1,4]}");
+        ZooKeeperPeer empty = server(1, "{\"follows_log\":false,\"zookeeper_empty\":true,\"other_servers\":[2,3]}");
+        ZooKeeperPeer released = server(2, "{\"follows_log\":true}");
+
+        assertEquals(
+                Optional.of(differs), freshness(true, false, empty, differs).peerOfAnotherEnsemble(3));
+        assertEquals(Optional.empty(), freshness(true, false, differs, agrees).peerOfAnotherEnsemble(3));
+        assertEquals(Optional.empty(), freshness(true, false, empty, released).peerOfAnotherEnsemble(3));
+    }
+
+    private ZooKeeperPeer server(int id, String answer) throws IOException {
+        ZooKeeperPeer peer = peer(200, answer);
+        return new ZooKeeperPeer(
+                id, peer.host(), peer.quorumPort(), peer.electionPort(), peer.clientPort(), peer.httpPort());
+    }
+
     private ZooKeeperPeer peer(int status, String answer) throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
         servers.add(server);

@@ -68,6 +68,21 @@ final class ZooKeeperDirectory {
     }
 
     /**
+     * Whether the data was written by a member of an ensemble that had a leader. Only members get a {@code myid}, but they get it before
+     * the first election. Files are named after a zxid, whose upper 32 bits are the leader's epoch and stay 0 on a standalone server.
+     */
+    boolean wasInQuorum() {
+        if (!Files.exists(root.resolve("myid")) || !Files.isDirectory(data)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(data)) {
+            return files.anyMatch(file -> file.getFileName().toString().matches("(log|snapshot)\\.[0-9a-f]{9,16}"));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /**
      * Tells ZooKeeper that an empty database here is how things begin and not a loss. Without it, an empty member
      * neither votes nor counts in elections until it has copied the others' data.
      */

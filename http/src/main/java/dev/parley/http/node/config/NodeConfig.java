@@ -40,6 +40,28 @@ public record NodeConfig(
 
     public record Requests(int queueMax) {}
 
+    public NodeConfig withZooKeeper(ZooKeeperSettings settings) {
+        return new NodeConfig(
+                nodeId,
+                labels,
+                clusterId,
+                secret,
+                otherSecrets,
+                dataDirectory,
+                backups,
+                http,
+                hooks,
+                tls,
+                settings,
+                storage,
+                history,
+                limits,
+                requests,
+                processes,
+                logging,
+                audit);
+    }
+
     public boolean requiresClientCertificates() {
         return tls.filter(TlsSettings::requiresClientCertificates).isPresent();
     }

@@ -12,7 +12,7 @@ public record ZooKeeperPeer(int serverId, String host, int quorumPort, int elect
     private static final Pattern SHAPE = Pattern.compile(
             "(\\d{1,3})=([A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):(\\d{1,5}):(\\d{1,5}):(\\d{1,5})/(\\d{1,5})");
 
-    static Optional<ZooKeeperPeer> parse(String text) {
+    public static Optional<ZooKeeperPeer> parse(String text) {
         Matcher parts = SHAPE.matcher(text);
         if (!parts.matches() || !SettingType.SERVER_ID.admits(parts.group(1))) {
             return Optional.empty();

@@ -110,6 +110,17 @@ public final class NodeIdentity {
         }
     }
 
+    /** The embedded ensemble that this node last ran in, in its stored form. */
+    public Optional<String> knownEnsemble() {
+        return read("ensemble");
+    }
+
+    public void rememberEnsemble(String text) {
+        if (!knownEnsemble().equals(Optional.of(text.strip()))) {
+            write("ensemble", text.strip());
+        }
+    }
+
     /** See {@link UnfoundedLog}. */
     public Optional<String> newLog() {
         return read(NEW_LOG);
