@@ -1,6 +1,7 @@
 package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.released.ReleasedApiReplay.Routes;
 import dev.parley.released.ReleasedApiStory.Paragraph;
@@ -32,12 +33,11 @@ final class ReleasedApiTest {
     private static final Path STORIES = Path.of("src", "test", "resources", "released", "api");
     private static final Path REFERENCE = Path.of("..", "docs", "reference");
 
-    /** What came after the release. */
-    private static final Set<String> LATER = Set.of("access.md", "console.md", "etcd.md", "quotas.md", "rollouts.md");
+    /** Each folder is replayed on a node of its own, because its last story drains the node. */
+    private static final List<Path> FOLDERS = List.of(STORIES, STORIES.resolve("7c754ca1"));
 
-    /** And what came on pages that were there. */
-    private static final Set<String> LATER_REQUESTS =
-            Set.of("GET /v1/locks", "GET /v1/semaphores", "GET /v1/elections", "GET /v1/openapi.json");
+    /** An operation in the OpenAPI description. */
+    private static final Pattern OPERATION = Pattern.compile("(?m)^  ([A-Z]+ /\\S*):$");
 
     /** How the reference names a request. */
     private static final Pattern REQUEST = Pattern.compile("`((?:GET|PUT|POST|DELETE|PATCH) /[^` ?]*)[^`]*`");
@@ -46,15 +46,18 @@ final class ReleasedApiTest {
     private static final String RECORD = System.getProperty("released.api.record", "");
 
     private static final List<String> DIFFERENCES = new ArrayList<>();
-    private static Routes routes = new Routes(Set.of(), Set.of());
+    private static final Set<String> ANSWERED = new TreeSet<>();
+    private static final Set<String> SERVED = new TreeSet<>();
 
     @BeforeAll
     static void replay(@TempDir Path directory) throws IOException {
-        if (!RECORD.isEmpty()) {
-            List<String> released = ReleasedApiNode.jar(Path.of(RECORD));
-            record(answers(released, directory.resolve("first")), answers(released, directory.resolve("second")));
+        for (Path folder : FOLDERS) {
+            if (!RECORD.isEmpty()) {
+                List<String> released = ReleasedApiNode.jar(Path.of(RECORD));
+                record(answers(released, folder, directory), answers(released, folder, directory));
+            }
+            answers(ReleasedApiNode.today(), folder, directory).forEach(ReleasedApiTest::compare);
         }
-        answers(ReleasedApiNode.today(), directory.resolve("today")).forEach(ReleasedApiTest::compare);
     }
 
     @Test
@@ -62,20 +65,28 @@ final class ReleasedApiTest {
         assertEquals("", String.join("\n", DIFFERENCES));
     }
 
-    /** The node itself counts requests by route, so neither list can be empty unnoticed. */
+    /** The list comes from the release itself, so routes that were added since then need no story yet. */
     @Test
-    void everyRequestOfTheReferenceIsInAStory() throws IOException {
+    void everyReleasedOperationIsInAStory() throws IOException {
+        Set<String> released = OPERATION
+                .matcher(ReleasedDataFixture.of("7c754ca1").resource("openapi/operations.yaml"))
+                .results()
+                .map(operation -> operation.group(1))
+                .collect(Collectors.toSet());
+        assertTrue(released.contains("PUT /v1/kv/<key>"), "the description was not understood");
+        assertEquals(Set.of(), without(released, ANSWERED), "released, but in no story");
+    }
+
+    @Test
+    void everyRequestOfAStoryIsInTheReference() throws IOException {
         Set<String> documented;
         try (Stream<Path> pages = Files.list(REFERENCE)) {
-            documented = pages.filter(page -> page.toString().endsWith(".md")
-                            && !LATER.contains(page.getFileName().toString()))
+            documented = pages.filter(page -> page.toString().endsWith(".md"))
                     .flatMap(page -> REQUEST.matcher(read(page)).results())
                     .map(request -> request.group(1))
-                    .filter(request -> !LATER_REQUESTS.contains(request))
-                    .collect(Collectors.toCollection(TreeSet::new));
+                    .collect(Collectors.toSet());
         }
-        assertEquals(Set.of(), without(documented, routes.answered()), "in the reference, but in no story");
-        assertEquals(Set.of(), without(routes.served(), documented), "in a story, but not in the reference");
+        assertEquals(Set.of(), without(SERVED, documented), "in a story, but not in the reference");
     }
 
     private static Set<String> without(Set<String> all, Set<String> known) {
@@ -129,20 +140,22 @@ final class ReleasedApiTest {
 
     /** What a fresh node of a program answers, story by story. */
     private static Map<ReleasedApiStory, Map<Paragraph, ReleasedApiAnswer>> answers(
-            List<String> program, Path directory) throws IOException {
+            List<String> program, Path folder, Path directory) throws IOException {
         Map<ReleasedApiStory, Map<Paragraph, ReleasedApiAnswer>> answers = new LinkedHashMap<>();
-        try (var node = ReleasedApiNode.start(program, Files.createDirectory(directory));
+        try (var node = ReleasedApiNode.start(program, Files.createTempDirectory(directory, "node"));
                 var replay = new ReleasedApiReplay(node)) {
-            for (ReleasedApiStory story : stories()) {
+            for (ReleasedApiStory story : stories(folder)) {
                 answers.put(story, replay.tell(story));
             }
-            routes = replay.routes();
+            Routes routes = replay.routes();
+            ANSWERED.addAll(routes.answered());
+            SERVED.addAll(routes.served());
         }
         return answers;
     }
 
-    private static List<ReleasedApiStory> stories() throws IOException {
-        try (Stream<Path> files = Files.list(STORIES)) {
+    private static List<ReleasedApiStory> stories(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.toString().endsWith(".txt"))
                     .map(ReleasedApiStory::read)
                     .sorted(Comparator.comparingLong(ReleasedApiStory::begin))

@@ -20,7 +20,8 @@ final class ReleasedCommandLineInventory {
     private static final String REQUIRED = " (required)";
 
     /** What a field holds while its flag was not given, and which nobody could give to the same effect. */
-    private static final Set<String> NO_DEFAULT = Set.of("", "null", "{}", "0", "-1", "9223372036854775807");
+    private static final Set<String> NO_DEFAULT =
+            Set.of("", "null", "Optional.empty", "{}", "0", "-1", "9223372036854775807");
 
     private ReleasedCommandLineInventory() {}
 

@@ -130,6 +130,10 @@ class ReleasedCommandLineSettingsTest {
         String command = "{\"kind\":\"command\",\"arguments\":{\"command\":\"%s\"}}";
         assertAnswers(201, url, "PUT /v1/processes/c", command.formatted("stop"));
         assertAnswers(422, url, "PUT /v1/processes/d", command.formatted("start"));
+
+        // Without audit.level, a cluster that has no users would not log these writes.
+        Path audit = Path.of(values.get("data.directory"), "audit", "audit.log");
+        assertTrue(Files.readString(audit).contains("/v1/kv/"));
     }
 
     private void assertAnswers(int status, String url, String request, String body)

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,9 +16,14 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Named;
 
 /** The files that a released build wrote; README.md beside them says what each is. */
 record ReleasedDataFixture(Path folder) {
+    static Stream<Named<ReleasedDataFixture>> all() {
+        return Stream.of("e7c9db6", "7c754ca1").map(release -> Named.of(release, of(release)));
+    }
+
     static ReleasedDataFixture of(String release) {
         try {
             return new ReleasedDataFixture(Path.of(Objects.requireNonNull(
@@ -49,6 +55,18 @@ record ReleasedDataFixture(Path folder) {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** A text file from the program of the release. */
+    String resource(String name) throws IOException {
+        try (var jar = FileSystems.newFileSystem(folder.resolve("classes.jar"))) {
+            return Files.readString(jar.getPath(name));
+        }
+    }
+
+    /** Whether the release had users and roll-outs; the first one had neither. */
+    boolean hasUsersAndRollouts() {
+        return !folder.endsWith("e7c9db6");
     }
 
     /** Puts a copy of the data directory of a lone node there. */

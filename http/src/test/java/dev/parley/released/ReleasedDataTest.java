@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a released build wrote to disk is opened by today's, and all of it is there. */
 @Tag("processes")
 final class ReleasedDataTest {
-    private static final ReleasedDataFixture RELEASE = ReleasedDataFixture.of("e7c9db6");
-
     @TempDir
     Path directory;
 
@@ -28,28 +28,58 @@ final class ReleasedDataTest {
     }
 
     /** The node was killed while part of its state was in ZooKeeper's log alone. */
-    @Test
-    void theDataDirectoryOfALoneNodeIsOpenedWhole() {
+    @ParameterizedTest
+    @MethodSource("dev.parley.released.ReleasedDataFixture#all")
+    void theDataDirectoryOfALoneNodeIsOpenedWhole(ReleasedDataFixture release) {
         Path data = directory.resolve("data");
-        RELEASE.unpackData(data);
+        release.unpackData(data);
         try (ReleasedDataNode process = dev(data)) {
             ReleasedDataClient node = process.ready();
-            isAllThere(RELEASE.dataAnswers(), node);
+            isAllThere(release.dataAnswers(), node);
+            if (release.hasUsersAndRollouts()) {
+                assertAuditLogVerifies(data);
+                ReleasedDataRollout.assertFinishes(node, "pool/running", "50");
+                ReleasedDataPermissions.assertEnforceable(node);
+            }
         }
     }
 
     /** What a restore drops by design is not among the answers, which the release gave after a restore, too. */
-    @Test
-    void theBackupIsRestoredWholeIntoANewCluster() {
+    @ParameterizedTest
+    @MethodSource("dev.parley.released.ReleasedDataFixture#all")
+    void theBackupIsRestoredWholeIntoANewCluster(ReleasedDataFixture release) {
         Path backup = directory.resolve("backup");
         Path data = directory.resolve("data");
-        RELEASE.unpackBackup(backup);
+        release.unpackBackup(backup);
         try (ReleasedDataNode restore = parley("restore", backup.toString(), "--data", data.toString())) {
             restore.succeed();
         }
         try (ReleasedDataNode process = dev(data)) {
             ReleasedDataClient node = process.ready();
-            isAllThere(RELEASE.restoredAnswers(), node);
+            isAllThere(release.restoredAnswers(), node);
+            if (release.hasUsersAndRollouts()) {
+                ReleasedDataPermissions.assertEnforceable(node);
+            }
+        }
+    }
+
+    @Test
+    void anEncryptedBackupIsRestored() {
+        Path folder = ReleasedDataFixture.of("7c754ca1").folder();
+        try (ReleasedDataNode restore = parley(
+                "restore",
+                folder.resolve("encrypted.backup").toString(),
+                "--key-file=" + folder.resolve("encrypted.key"),
+                "--data=" + directory.resolve("data"))) {
+            restore.succeed();
+        }
+    }
+
+    /** The lines that the release wrote must still match the hashes that it put into the ledger. */
+    private void assertAuditLogVerifies(Path data) {
+        try (ReleasedDataNode verify =
+                parley("audit", "verify", data.resolve("audit").toString(), "--endpoint=http://127.0.0.1:" + port)) {
+            verify.succeed();
         }
     }
 

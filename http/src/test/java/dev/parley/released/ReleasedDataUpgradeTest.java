@@ -16,24 +16,29 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Three nodes of a released build are replaced by today's, one after the other, while clients write and read. Until the last
  * one is replaced, a node can be put back to the released build.
  */
 @Tag("processes")
+@ParameterizedClass
+@MethodSource("dev.parley.released.ReleasedDataFixture#all")
 final class ReleasedDataUpgradeTest {
     private static final int NODES = 3;
     private static final String CHAT = "/v1/chat/rooms/upgrade/messages";
     private static final String CHANNEL = "/v1/channels/upgrade/messages";
-    private static final ReleasedDataFixture RELEASE = ReleasedDataFixture.of("e7c9db6");
+    private static final String ROLLED_OUT = "upgrade/pool";
 
     @TempDir
     Path directory;
 
-    private final ReleasedDataAnswers answers = RELEASE.restoredAnswers().lasting();
+    private final ReleasedDataFixture release;
+    private final ReleasedDataAnswers answers;
     private final int port = TestPorts.free(NODES);
-    private final String released = RELEASE.classPath();
+    private final String released;
     private final ReleasedDataNode[] running = new ReleasedDataNode[NODES + 1];
     private final List<ReleasedDataClient> clients = IntStream.range(port, port + NODES)
             .mapToObj(ReleasedDataClient::new)
@@ -41,6 +46,12 @@ final class ReleasedDataUpgradeTest {
 
     private final List<String> said = new ArrayList<>();
     private int replacements;
+
+    ReleasedDataUpgradeTest(ReleasedDataFixture release) {
+        this.release = release;
+        answers = release.restoredAnswers().lasting();
+        released = release.classPath();
+    }
 
     @AfterEach
     void close() {
@@ -83,7 +94,7 @@ final class ReleasedDataUpgradeTest {
     private void formReleasedCluster() throws IOException {
         Files.writeString(directory.resolve("secret"), "the-secret-of-this-test-alone\n");
         Path backup = directory.resolve("backup");
-        RELEASE.unpackBackup(backup);
+        release.unpackBackup(backup);
         try (ReleasedDataNode restore = ReleasedDataNode.start(
                 released,
                 port,
@@ -114,6 +125,9 @@ final class ReleasedDataUpgradeTest {
                 + (build.equals(released) ? " of the released build" : " of today's build");
         answers.assertSame(client(node), where);
         answers.awaitProcess(client(node));
+        if (release.hasUsersAndRollouts()) {
+            ReleasedDataRollout.assertUnderWay(client(node), ROLLED_OUT, "50");
+        }
         allHoldTheSame("after " + where);
         assertEquals(List.of(), load.violations(), where);
     }
@@ -122,6 +136,10 @@ final class ReleasedDataUpgradeTest {
     void aClusterIsUpgradedNodeByNodeWhileItServes() throws IOException {
         String today = ReleasedDataNode.today();
         formReleasedCluster();
+        if (release.hasUsersAndRollouts()) {
+            // The restore has ended the roll-outs of the fixture.
+            ReleasedDataRollout.start(client(1), ROLLED_OUT, "50");
+        }
         try (var load = new ReleasedDataLoad(clients)) {
             load.awaitProgress();
             say("released");
@@ -137,6 +155,10 @@ final class ReleasedDataUpgradeTest {
         }
         for (ReleasedDataClient client : clients) {
             assertEquals(said, client.get(CHAT).findValuesAsText("text"), "the whole chat, in its order");
+        }
+        if (release.hasUsersAndRollouts()) {
+            ReleasedDataRollout.assertFinishes(client(2), ROLLED_OUT, "50");
+            ReleasedDataPermissions.assertEnforceable(client(3));
         }
     }
 

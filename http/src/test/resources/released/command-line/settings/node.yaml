@@ -1,4 +1,4 @@
-# Every setting of a node, none with its default. How it reaches ZooKeeper, and who it is there, is in the other files.
+# Settings of a node, none with its default. The other files say how it reaches ZooKeeper. TLS and etcd.port are in session.txt.
 node:
   id: n7
   labels: [zone=a, disk=ssd]
@@ -8,10 +8,20 @@ http:
   address: localhost
   port: {port}
   advertise-url: http://localhost:{port}
+  hosts: [proxy.example]
+  allow-plaintext: true
+  stop-delay: 10ms
+access:
+  open: [metrics]
+audit:
+  level: writes
+  when-full: refuse
 cors:
   origins: [https://app.example, 'http://localhost:3000']
 hooks:
   hosts: ['localhost:{service}']
+  networks: [127.0.0.0/8]
+  secret-file: {home}/secret
 log:
   bytes-max: 32MiB
 storage:

@@ -1,0 +1,46 @@
+package dev.parley.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** Checks a roll-out that a released build started, and whose first stage consists of the clients in zone a. */
+final class ReleasedDataRollout {
+    private static final String ROLLOUTS = "/v1/config-rollouts";
+
+    private ReleasedDataRollout() {}
+
+    /** Waits until the cluster has agreed on a format level with roll-outs; it answers 503 and does nothing until then. */
+    static void start(ReleasedDataClient node, String path, String value) {
+        String plan = """
+                {"changes":[{"path":"%s","value":%s}],"stages":[{"labels":"zone=a","for":"720h"}]}""".formatted(path, value);
+        ReleasedDataNode.await(
+                "start of the roll-out",
+                () -> node.sendJson("POST", ROLLOUTS, plan, "Idempotency-Key", path)
+                                .status()
+                        != 503);
+        assertUnderWay(node, path, value);
+    }
+
+    static void assertUnderWay(ReleasedDataClient node, String path, String value) {
+        assertEquals(value, read(node, path, "web-1,zone=a"), "a client of the first stage");
+        assertNotEquals(value, read(node, path, "web-2,zone=b"), "a client outside of the first stage");
+    }
+
+    static void assertFinishes(ReleasedDataClient node, String path, String value) {
+        assertUnderWay(node, path, value);
+        for (JsonNode rollout : node.get(ROLLOUTS).path("items")) {
+            if (rollout.at("/paths/0").asText().equals(path)) {
+                var finished =
+                        node.send("POST", ROLLOUTS + "/" + rollout.path("id").asText() + ":finish");
+                assertEquals(200, finished.status(), finished.body());
+            }
+        }
+        assertEquals(value, read(node, path, "web-2,zone=b"), "every client after the roll-out");
+    }
+
+    private static String read(ReleasedDataClient node, String path, String client) {
+        return node.send("GET", "/v1/config/" + path, "Parley-Client", client).body();
+    }
+}
