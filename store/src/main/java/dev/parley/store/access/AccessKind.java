@@ -19,7 +19,9 @@ public enum AccessKind {
     /** The cluster as a whole; it has no names. */
     CLUSTER,
     /** Users, roles and tokens. */
-    ACCESS;
+    ACCESS,
+    /** Sealed values of the configuration, named by their layer. They can only be read; sealing needs {@code write config}. */
+    SECRET;
 
     /** As people write it. */
     public String text() {

@@ -30,6 +30,9 @@ public final class PermissionText {
         if (verb.isEmpty() || kind.isEmpty()) {
             return Optional.empty();
         }
+        if (kind.get() == AccessKind.SECRET && verb.get() != Verb.READ) {
+            return Optional.empty();
+        }
         if (words.length == 2) {
             return kind.get() == AccessKind.CLUSTER
                     ? Optional.of(new Permission(verb.get(), AccessKind.CLUSTER, KeyRange.ALL))

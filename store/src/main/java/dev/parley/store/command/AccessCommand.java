@@ -1,5 +1,6 @@
 package dev.parley.store.command;
 
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permissions;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
@@ -26,6 +27,12 @@ public sealed interface AccessCommand extends Command.Conditional {
     record PutRole(String name, Permissions permissions) implements AccessCommand {
         public PutRole {
             Bounds.name(name);
+        }
+
+        @Override
+        public int sinceLevel() {
+            boolean grantsSecrets = permissions.all().stream().anyMatch(granted -> granted.kind() == AccessKind.SECRET);
+            return grantsSecrets ? EntryCodec.LEVEL_OF_APP_CONFIG : SINCE_LEVEL;
         }
     }
 

@@ -96,6 +96,7 @@ final class RightsTest {
         "read key orders/*",
         "read key *",
         "write lock a",
+        "read secret orders/prod/*",
         "manage cluster",
         "'read key [a,c)'",
         "'read key [b,)'",
@@ -106,7 +107,16 @@ final class RightsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"''", "read", "read key", "reads key a", "read keys a", "READ key a"})
+    @CsvSource({
+        "''",
+        "read",
+        "read key",
+        "reads key a",
+        "read keys a",
+        "READ key a",
+        "write secret a*",
+        "manage secret a*"
+    })
     void whatIsNoPermissionIsRefused(String text) {
         assertTrue(PermissionText.parse(text).isEmpty());
     }

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.access.PermissionText;
+import dev.parley.store.access.Permissions;
+import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EncodedSubmission;
 import dev.parley.store.command.EntryCodec;
@@ -103,6 +106,19 @@ final class EntryCodecTest {
         LogEntry.Batch batch = new LogEntry.Batch(5, 2, 0, List.of(located));
         assertEquals(5, EntryCodec.encode(batch).at(0));
         assertEquals(new Decoded.Entry(batch), EntryCodec.decode(EntryCodec.encode(batch)));
+    }
+
+    @Test
+    void onlyARoleThatGrantsSecretsNeedsLevelSeven() {
+        assertEquals(4, levelOfRole("read config a/*"));
+        assertEquals(7, levelOfRole("read secret a/*"));
+    }
+
+    private static int levelOfRole(String permission) {
+        var permissions =
+                new Permissions(List.of(PermissionText.parse(permission).orElseThrow()));
+        return EntryCodec.encodeSubmission(Submission.of(new AccessCommand.PutRole("app", permissions)))
+                .level();
     }
 
     /** What the first release does not know needs a level of its own, or a cluster that is being upgraded would stop. */

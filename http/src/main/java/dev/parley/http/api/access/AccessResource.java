@@ -227,7 +227,7 @@ public final class AccessResource implements Resource {
                         .orElseThrow(() -> Problem.field(
                                 pointer,
                                 "A permission is a verb (read, write or manage), a kind and a name, as"
-                                        + " in: write key orders/*")));
+                                        + " in: write key orders/*. The kind secret only takes the verb read.")));
             }
             return new AccessCommand.PutRole(name, new Permissions(permissions));
         });
