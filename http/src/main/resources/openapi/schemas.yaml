@@ -39,6 +39,7 @@ parameters:
   count_only: [boolean, Only the number]
   delimiter: [text, What ends a folder]
   end: [text, The end of the range; it is not part of it]
+  dry_run: [boolean, Only check the change; this needs no more than the right to read]
   fail_if_exists: [boolean, Refuse to change a ledger that exists]
   filter: [text, "Only put or only delete"]
   force: [boolean, Even if values violate it]
@@ -155,23 +156,26 @@ schemas:
   ElectionPage: {revision: integer, items: [Election], more: boolean, next: text or null, (filtered): boolean}
 
   ConfigChange: {path: text, (value): json, (delete): boolean}
+  RolloutChange: {path: text, (value): json, (delete): boolean, (previous): json, (previous_omitted): boolean}
+  UnchangedSince: {prefixes: [text], since: integer}
+  DryRun: {paths: [text]}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (paths): [text], (value): json, revision: integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
+  ConfigChanged: {(path): text, (paths): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
-  ConfigHistory: {revision: integer, items: [ConfigVersion], more: boolean, next: integer or null}
+  ConfigHistory: {revision: integer, items: [ConfigVersion], more: boolean, next: integer or null, (complete_since): integer}
   ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text}
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
   ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
   Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
-  RolloutPlan: {changes: [ConfigChange], stages: [Stage], (stop_when): StopWhen, (comment): text}
+  RolloutPlan: {changes: [ConfigChange], stages: [Stage], (stop_when): StopWhen, (comment): text, (unchanged): UnchangedSince}
   Stage: {(percent): integer, (labels): text, for: duration, (revision): integer, (at): time}
   StopWhen: {(rejected): NumberOrText, (silent): NumberOrText}
   RolloutClients: {read: integer, applied: integer, rejected: integer, silent: integer}
-  Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, clients: RolloutClients, node: text, (author): text, (comment): text, changed_at: time, revision: integer, (changes): [ConfigChange], (reports): [json]}
+  Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json]}
   ConfigValues: {"*": json}
-  Release: {changes: [ConfigChange], (comment): text}
+  Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince}
   Rollback: {(path): text, (prefix): text, revision: integer, (comment): text}
   ConfigDifference: {path: text, type: text, (from): json, (to): json}
   ConfigDifferences: {from: integer, to: integer, changes: [ConfigDifference]}

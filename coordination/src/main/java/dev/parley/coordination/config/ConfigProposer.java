@@ -8,11 +8,14 @@ import dev.parley.store.command.ConfigCommand.Propose.Quorum;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
+import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.state.ConfigConditions;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
@@ -102,13 +105,31 @@ public final class ConfigProposer {
             Precondition precondition,
             String comment,
             Duration timeout,
-            Optional<RolloutPlan> plan) {
+            Optional<RolloutPlan> plan,
+            Optional<UnchangedSince> unchanged) {
         public Request inStages(RolloutPlan stages) {
-            return new Request(changes, quorum, appliedBy, precondition, comment, timeout, Optional.of(stages));
+            return new Request(
+                    changes, quorum, appliedBy, precondition, comment, timeout, Optional.of(stages), unchanged);
+        }
+
+        public Request onlyIf(Optional<UnchangedSince> condition) {
+            return new Request(changes, quorum, appliedBy, precondition, comment, timeout, plan, condition);
+        }
+
+        /** Why the state machine would refuse the request in this state; empty if it would let the members vote. */
+        public Optional<Outcome> refusal(MapView view, long revision) {
+            int voters = Members.all(view).size();
+            if (voters > 0 && quorum.of(voters) > voters) { // a proposal would wait until this node has registered
+                return Optional.of(new Outcome.QuorumImpossible(quorum.of(voters), voters));
+            }
+            return new ConfigConditions(changes, precondition, unchanged, plan.isPresent()).refusal(view, revision);
         }
 
         public Command command() {
             var proposal = new ConfigCommand.Propose(changes, quorum, precondition, comment, timeout.toMillis());
+            if (unchanged.isPresent()) {
+                return new ConfigCommand.ProposeIfUnchanged(proposal, plan, unchanged.get());
+            }
             return plan.<Command>map(stages -> new RolloutCommand.ProposeRollout(proposal, stages))
                     .orElse(proposal);
         }

@@ -64,6 +64,7 @@ public record Event(
             "rollout_continued",
             "rollout_finished",
             "rollout_stopped",
+            "config_changed",
             "digest_differs",
             "certificate_renewed",
             "certificate_refused",

@@ -9,6 +9,8 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.rollout.RolloutPlan;
+import java.util.Optional;
 
 /** Commands about the configuration and their outcomes as bytes. Kinds 65 to 79 are theirs, in either. */
 final class ConfigCodec {
@@ -20,6 +22,7 @@ final class ConfigCodec {
     private static final int PUT_SCHEMA = 68;
     private static final int DELETE_SCHEMA = 69;
     private static final int REPORT_CONFIG = 70;
+    private static final int PROPOSE_IF_UNCHANGED = 71;
 
     private static final int PROPOSED = 65;
     private static final int SCHEMA_STORED = 66;
@@ -36,12 +39,12 @@ final class ConfigCodec {
 
     static void write(BinaryWriter out, ConfigCommand command) {
         switch (command) {
-            case Propose propose -> {
-                out.u8(PROPOSE).i32(propose.changes().size());
-                propose.changes().forEach(change -> change.writeTo(out));
-                writeQuorum(out, propose.quorum());
-                PartCodec.writePrecondition(out, propose.precondition());
-                out.text(propose.comment()).i64(propose.timeoutMillis());
+            case Propose propose -> writeProposal(out.u8(PROPOSE), propose);
+            case ConfigCommand.ProposeIfUnchanged propose -> {
+                writeProposal(out.u8(PROPOSE_IF_UNCHANGED), propose.proposal());
+                out.flag(propose.plan().isPresent());
+                propose.plan().ifPresent(plan -> plan.writeTo(out));
+                propose.unchanged().writeTo(out);
             }
             case ConfigCommand.CastVote vote ->
                 out.u8(CAST_VOTE).i64(vote.proposal()).flag(vote.ack()).text(vote.reason());
@@ -58,13 +61,12 @@ final class ConfigCodec {
 
     static ConfigCommand readCommand(int kind, BinaryReader in) {
         return switch (kind) {
-            case PROPOSE ->
-                new Propose(
-                        in.list(Limits.CHANGES_PER_PROPOSAL_MAX, () -> ConfigChange.read(in)),
-                        readQuorum(in),
-                        PartCodec.readPrecondition(in),
-                        in.text(),
-                        in.i64());
+            case PROPOSE -> readProposal(in);
+            case PROPOSE_IF_UNCHANGED ->
+                new ConfigCommand.ProposeIfUnchanged(
+                        readProposal(in),
+                        in.flag() ? Optional.of(RolloutPlan.read(in)) : Optional.empty(),
+                        UnchangedSince.read(in));
             case CAST_VOTE -> new ConfigCommand.CastVote(in.i64(), in.flag(), in.text());
             case ABORT_PROPOSAL -> new ConfigCommand.AbortProposal(in.i64());
             case PUT_SCHEMA -> new ConfigCommand.PutSchema(in.key(), in.longBytes(Limits.VALUE_BYTES_MAX), in.i64());
@@ -73,6 +75,23 @@ final class ConfigCodec {
                 new ConfigCommand.ReportConfig(in.text(), ConfigScope.read(in), in.i64(), in.flag(), in.text());
             default -> throw new Malformed("no command has kind " + kind);
         };
+    }
+
+    private static void writeProposal(BinaryWriter out, Propose propose) {
+        out.i32(propose.changes().size());
+        propose.changes().forEach(change -> change.writeTo(out));
+        writeQuorum(out, propose.quorum());
+        PartCodec.writePrecondition(out, propose.precondition());
+        out.text(propose.comment()).i64(propose.timeoutMillis());
+    }
+
+    private static Propose readProposal(BinaryReader in) {
+        return new Propose(
+                in.list(Limits.CHANGES_PER_PROPOSAL_MAX, () -> ConfigChange.read(in)),
+                readQuorum(in),
+                PartCodec.readPrecondition(in),
+                in.text(),
+                in.i64());
     }
 
     private static void writeQuorum(BinaryWriter out, Quorum quorum) {

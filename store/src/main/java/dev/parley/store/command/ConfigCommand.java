@@ -7,6 +7,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.RolloutPlan;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +63,31 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
             if (quorum instanceof Quorum.Exactly(int votes) && votes < 1) {
                 throw new IllegalArgumentException("a quorum needs a vote");
             }
+        }
+
+        @Override
+        public int sinceLevel() {
+            return changes.size() > Limits.CHANGES_PER_SMALL_PROPOSAL_MAX
+                    ? EntryCodec.LEVEL_OF_APP_CONFIG
+                    : EntryCodec.LOWEST_LEVEL;
+        }
+    }
+
+    /**
+     * A proposal that is refused if parts of the configuration have changed, when it is made and again when it is committed.
+     *
+     * @param plan of a roll-out; empty for a release
+     */
+    record ProposeIfUnchanged(Propose proposal, Optional<RolloutPlan> plan, UnchangedSince unchanged)
+            implements ConfigCommand {
+        @Override
+        public Precondition precondition() {
+            return proposal.precondition();
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_APP_CONFIG;
         }
     }
 

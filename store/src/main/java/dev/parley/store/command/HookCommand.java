@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Changes which hooks are notified of events, see {@link Hooks}. */
 public sealed interface HookCommand extends Command.Conditional {
+    /** The one event that a hook must ask for by name: it can be frequent, and hooks for {@code *} often page an operator. */
+    String CONFIG_CHANGED = "config_changed";
+
     @Override
     default List<KeyRange> writes(Found found) {
         return List.of();
@@ -27,6 +30,11 @@ public sealed interface HookCommand extends Command.Conditional {
             if (priority < 0 || priority > Limits.HOOK_PRIORITY_MAX) {
                 throw new IllegalArgumentException("priority must be 0 to " + Limits.HOOK_PRIORITY_MAX);
             }
+        }
+
+        @Override
+        public int sinceLevel() {
+            return event.equals(CONFIG_CHANGED) ? EntryCodec.LEVEL_OF_APP_CONFIG : EntryCodec.LOWEST_LEVEL;
         }
     }
 

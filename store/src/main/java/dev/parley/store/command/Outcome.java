@@ -169,6 +169,10 @@ public sealed interface Outcome {
     @StoredAs(141)
     record RolloutUnknown(long rollout) implements Refused {}
 
+    /** A path that an {@link UnchangedSince} covers was put or deleted at this revision. */
+    @StoredAs(142)
+    record ConfigChanged(Key path, long revision) implements Refused {}
+
     // -- processes ------------------------------------------------------------------------------------------------
 
     sealed interface ProcessDone extends Done {}

@@ -28,6 +28,11 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
         public Precondition precondition() {
             return proposal.precondition();
         }
+
+        @Override
+        public int sinceLevel() {
+            return Math.max(SINCE_LEVEL, proposal.sinceLevel());
+        }
     }
 
     /** What somebody wants a roll-out to do. */

@@ -2,17 +2,11 @@ package dev.parley.store.config;
 
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.MapView;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
 
 /** Whether a cluster has reached {@link EntryCodec#LEVEL_OF_APP_CONFIG}. */
 public final class ConfigLevel {
     private ConfigLevel() {}
-
-    /** Whether the level is agreed in the log. The state machine must decide by this, so that old and new nodes never diverge. */
-    public static boolean isAgreed(MapView view) {
-        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_APP_CONFIG;
-    }
 
     /**
      * Whether no member runs an older version. A request that writes nothing checks this, so that it is not refused in the moment

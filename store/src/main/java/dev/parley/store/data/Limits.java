@@ -84,7 +84,15 @@ public final class Limits {
     public static final int CANDIDATE_VALUE_BYTES_MAX = 4 << 10;
     public static final int GUARDS_MAX = 1_000;
 
-    public static final int CHANGES_PER_PROPOSAL_MAX = 1_000;
+    public static final int CHANGES_PER_PROPOSAL_MAX = 10_000;
+
+    /** The most changes in one proposal that nodes below format level 7 can decode. */
+    public static final int CHANGES_PER_SMALL_PROPOSAL_MAX = 1_000;
+
+    /** All paths of a proposal together. Proposals and roll-outs keep their paths, so a large one gets no more room than a small one. */
+    public static final int PROPOSAL_PATH_BYTES_MAX = CHANGES_PER_SMALL_PROPOSAL_MAX * Key.SIZE_BYTES_MAX;
+
+    public static final int UNCHANGED_PREFIXES_MAX = 1_000;
     public static final int PROPOSALS_PENDING_MAX = 10_000;
 
     /** Proposals remembered; the oldest that is decided goes first. */

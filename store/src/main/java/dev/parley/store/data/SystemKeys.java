@@ -59,6 +59,11 @@ import java.util.HexFormat;
  *   rollouts-under-way          8 each: those that have not ended, oldest first
  *   rollout-tally/ id           what its clients said, see {@link Rollouts.Tally}
  *   rollout-reader/ id client   a client that was shown the new value, see {@link Rollouts.Reader}
+ *   rollout-unread/ id          8 the last stage after which the roll-out paused because no client read it
+ *   config-archive              since when the configuration is archived, and the bounds of its surplus, see {@link ConfigArchive}
+ *   config-series/ kind path    which items of a path are archived, see {@link ArchiveSeries}
+ *   config-item/ kind path n    one of them
+ *   config-surplus/ sequence    an item that is no longer among the newest of its path, in the order in which they expire
  *   schemas                     8 newest revision that changed a schema
  *   answer/ SHA-256             a remembered answer, by the hash of its Idempotency-Key, see {@link RememberedAnswers}
  *   answered/ sequence          the same in the order they were given
@@ -132,6 +137,11 @@ public final class SystemKeys {
     public static final Bytes ROLLOUT_COUNT = Bytes.utf8("rollouts");
     public static final Bytes ROLLOUTS_UNDER_WAY = Bytes.utf8("rollouts-under-way");
 
+    public static final Bytes CONFIG_ARCHIVE = Bytes.utf8("config-archive");
+    public static final Bytes CONFIG_SERIES = Bytes.utf8("config-series/");
+    private static final Bytes CONFIG_ITEM = Bytes.utf8("config-item/");
+    private static final Bytes CONFIG_SURPLUS = Bytes.utf8("config-surplus/");
+    private static final Bytes ROLLOUT_UNREAD = Bytes.utf8("rollout-unread/");
     private static final Bytes ROLLOUT_TALLY = Bytes.utf8("rollout-tally/");
     private static final Bytes ROLLOUT_READER = Bytes.utf8("rollout-reader/");
     private static final Bytes QUOTA = Bytes.utf8("quota/");
@@ -237,6 +247,22 @@ public final class SystemKeys {
     public static Key keyOfConfigAck(Bytes name) {
         int prefix = CONFIG_ACKS.size() + 8;
         return new Key(Bytes.copyOf(name.unsafeArray(), prefix, name.size() - prefix));
+    }
+
+    public static Bytes configSeries(Bytes series) {
+        return appended(CONFIG_SERIES, series);
+    }
+
+    public static Bytes configItem(Bytes series, long ordinal) {
+        return numbered(appended(CONFIG_ITEM, series), ordinal);
+    }
+
+    public static Bytes configSurplus(long sequence) {
+        return numbered(CONFIG_SURPLUS, sequence);
+    }
+
+    public static Bytes rolloutUnread(long id) {
+        return numbered(ROLLOUT_UNREAD, id);
     }
 
     public static Bytes rolloutTally(long id) {

@@ -2,6 +2,7 @@ package dev.parley.store.state;
 
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Rights;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -37,6 +38,9 @@ final class BatchContext {
     private Optional<QuotaBook> quotas = Optional.empty();
     private final RightsCache rights;
     private String user = "";
+
+    /** The format level at the start of the batch; 0 until it is needed. */
+    private int formatLevel;
 
     /** @param atMillis agreed time of the batch */
     BatchContext(StateMap map, long index, String node, long atMillis, RightsCache rights) {
@@ -75,6 +79,26 @@ final class BatchContext {
     /** Newest revision. */
     long revision() {
         return revision;
+    }
+
+    /**
+     * The format level by which this batch is applied. A node of the former version still applies the whole batch that raises the level,
+     * so the new rules take effect with the next batch.
+     */
+    int formatLevel() {
+        if (formatLevel == 0) {
+            formatLevel = ClusterState.formatLevel(map);
+        }
+        return formatLevel;
+    }
+
+    void raiseFormatLevel(int level) {
+        formatLevel = formatLevel();
+        SystemKeys.putNumber(map, SystemKeys.FORMAT_LEVEL, level);
+    }
+
+    boolean hasAppConfig() {
+        return formatLevel() >= EntryCodec.LEVEL_OF_APP_CONFIG;
     }
 
     /** Adds an event of the cluster, as of now. */
@@ -182,10 +206,11 @@ final class BatchContext {
     }
 
     /** Ends the next revision, whose versions are in the map by now, and makes it the newest. */
-    void commit(String author, List<Change> changes) {
+    RevisionRecord commit(String author, List<Change> changes) {
         RevisionRecord made = next(author, changes);
         map.record(made);
         committed(made);
+        return made;
     }
 
     /** Begins to collect the keys that the next revision deletes. */

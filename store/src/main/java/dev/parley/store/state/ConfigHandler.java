@@ -7,6 +7,7 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
+import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
@@ -42,7 +43,11 @@ final class ConfigHandler {
     /** @param precondition on the revision of a schema */
     static Outcome decide(BatchContext run, Submission submission, ConfigCommand command, Precondition precondition) {
         return switch (command) {
-            case Propose propose -> propose(run, submission, propose, Optional.empty());
+            case Propose propose -> propose(run, submission, propose, Optional.empty(), Optional.empty());
+            case ConfigCommand.ProposeIfUnchanged(
+                    Propose propose,
+                    Optional<RolloutPlan> plan,
+                    UnchangedSince unchanged) -> propose(run, submission, propose, plan, Optional.of(unchanged));
             case CastVote vote -> vote(run, vote);
             case ConfigCommand.AbortProposal abort -> abort(run, abort);
             case ConfigCommand.PutSchema put -> SchemaHandler.put(run, submission.author(), put, precondition);
@@ -53,7 +58,12 @@ final class ConfigHandler {
     }
 
     /** @param plan by which the changes reach the clients; empty for all of them at once */
-    static Outcome propose(BatchContext run, Submission submission, Propose propose, Optional<RolloutPlan> plan) {
+    static Outcome propose(
+            BatchContext run,
+            Submission submission,
+            Propose propose,
+            Optional<RolloutPlan> plan,
+            Optional<UnchangedSince> unchanged) {
         List<String> voters =
                 Members.all(run.map()).stream().map(Members.Member::node).toList();
         int required = propose.quorum().of(voters.size());
@@ -75,7 +85,8 @@ final class ConfigHandler {
                 voters,
                 List.of(),
                 new Verdict.Pending(),
-                plan);
+                plan,
+                unchanged);
         Optional<Outcome> refusal = refusal(run, proposal).or(() -> roomRefusal(run));
         if (refusal.isPresent()) {
             return refusal.get();
@@ -206,7 +217,7 @@ final class ConfigHandler {
         List<Change> changes = new ArrayList<>(written);
         changes.add(changeOf(ended));
         ConfigProposals.put(run.map(), ended, run.nextRevision());
-        run.commit(proposal.author(), changes);
+        ConfigRevisions.commit(run, proposal.author(), changes);
     }
 
     private static Optional<Live> live(BatchContext run, Key path) {
@@ -215,25 +226,7 @@ final class ConfigHandler {
 
     // -- conditions -----------------------------------------------------------------------------------------------
 
-    /** Why it could not be committed right now: a path in the way of another, or a precondition. */
     private static Optional<Outcome> refusal(BatchContext run, ConfigProposal proposal) {
-        ConfigPaths paths = new ConfigPaths(run, proposal.changes());
-        Optional<Outcome> rollout =
-                paths.rolloutInTheWay().or(() -> proposal.plan().flatMap(plan -> paths.rolloutLimit()));
-        if (rollout.isPresent()) {
-            return rollout;
-        }
-        for (ConfigChange change : proposal.changes()) {
-            Optional<Key> other = change.json().isPresent() ? paths.inTheWayOf(change.path()) : Optional.empty();
-            if (other.isPresent()) {
-                return Optional.of(new Outcome.PathConflict(change.path(), other.get()));
-            }
-        }
-        if (proposal.precondition().equals(Precondition.NONE)) {
-            return Optional.empty();
-        }
-        Key path = proposal.changes().getFirst().path();
-        return KeyHandler.preconditionRefusal(
-                path, live(run, path).map(Live::modRevision).orElse(0L), proposal.precondition());
+        return ConfigConditions.of(proposal).refusal(run.map(), run.revision());
     }
 }

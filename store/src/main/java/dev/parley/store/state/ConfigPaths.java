@@ -7,23 +7,29 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Paths as they will stand after some changes: no entry can be below another, or there would be no tree of them. */
 final class ConfigPaths {
-    private final BatchContext run;
-    private final Map<Key, Boolean> changed = new HashMap<>();
+    private final MapView view;
+    private final long revision;
+    private final NavigableMap<Key, Boolean> changed = new TreeMap<>();
+    private final TreeSet<Key> putPaths = new TreeSet<>();
 
-    ConfigPaths(BatchContext run, List<ConfigChange> changes) {
-        this.run = run;
+    ConfigPaths(MapView view, long revision, List<ConfigChange> changes) {
+        this.view = view;
+        this.revision = revision;
         changes.forEach(change -> changed.put(change.path(), change.json().isPresent()));
+        changes.stream().filter(change -> change.json().isPresent()).forEach(change -> putPaths.add(change.path()));
     }
 
     /** An entry above or below the path. */
@@ -48,23 +54,21 @@ final class ConfigPaths {
 
     private boolean exists(Key path) {
         Boolean put = changed.get(path);
-        return put != null
-                ? put
-                : run.map().liveAt(Keyspace.CONFIG, path, run.revision()).isPresent();
+        return put != null ? put : view.liveAt(Keyspace.CONFIG, path, revision).isPresent();
     }
 
     private Optional<Key> below(Key path) {
         KeyRange range = rangeBelow(path);
-        Optional<Key> put = changed.entrySet().stream()
-                .filter(change -> change.getValue() && range.contains(change.getKey()))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .findFirst();
+        if (range.start().size() > Key.SIZE_BYTES_MAX) {
+            return Optional.empty();
+        }
+        Optional<Key> put =
+                Optional.ofNullable(putPaths.ceiling(new Key(range.start()))).filter(range::contains);
         if (put.isPresent()) {
             return put;
         }
         List<Key> found = new ArrayList<>(1);
-        run.map().scan(Keyspace.CONFIG, range, run.revision(), false, (key, live) -> {
+        view.scan(Keyspace.CONFIG, range, revision, false, (key, live) -> {
             if (!changed.containsKey(key)) {
                 found.add(key);
             }
@@ -77,23 +81,23 @@ final class ConfigPaths {
 
     /** Why the changes must wait for a roll-out: it changes one of the paths, or one above or below it. */
     Optional<Outcome> rolloutInTheWay() {
-        if (Rollouts.underWay(run.map()).isEmpty()) {
+        if (Rollouts.underWay(view).isEmpty()) {
             return Optional.empty();
         }
         return changed.keySet().stream()
-                .sorted()
                 .flatMap(path -> Stream.concat(
                         Stream.concat(above(path).stream(), Stream.of(path)).map(KeyRange::single),
                         Stream.of(rangeBelow(path))))
-                .flatMap(range -> rolloutIn(run, range).stream())
+                .distinct()
+                .flatMap(range -> rolloutIn(view, revision, range).stream())
                 .findFirst();
     }
 
     /** Why nothing in the range may change now. */
-    static Optional<Outcome> rolloutIn(BatchContext run, KeyRange range) {
+    static Optional<Outcome> rolloutIn(MapView view, long revision, KeyRange range) {
         List<Outcome> found = new ArrayList<>(1);
-        if (!Rollouts.underWay(run.map()).isEmpty()) {
-            run.map().scan(Keyspace.CONFIG_TRAIL, range, run.revision(), false, (path, live) -> {
+        if (!Rollouts.underWay(view).isEmpty()) {
+            view.scan(Keyspace.CONFIG_TRAIL, range, revision, false, (path, live) -> {
                 PathTrail.of(live)
                         .running()
                         .ifPresent(running -> found.add(
@@ -106,11 +110,11 @@ final class ConfigPaths {
 
     /** Why no further roll-out may begin. */
     Optional<Outcome> rolloutLimit() {
-        if (Rollouts.underWay(run.map()).size() >= Limits.ROLLOUTS_RUNNING_MAX) {
+        if (Rollouts.underWay(view).size() >= Limits.ROLLOUTS_RUNNING_MAX) {
             return Optional.of(new Outcome.LimitReached("rollouts", Limits.ROLLOUTS_RUNNING_MAX));
         }
         boolean full = changed.keySet().stream()
-                .map(path -> Rollouts.trail(run.map(), path, run.revision()))
+                .map(path -> Rollouts.trail(view, path, revision))
                 .anyMatch(trail -> trail.takenBack().size() >= Limits.TAKEN_BACK_MAX);
         return full
                 ? Optional.of(new Outcome.LimitReached("rollouts-taken-back", Limits.TAKEN_BACK_MAX))

@@ -36,6 +36,7 @@ final class LeaderHandler {
     private static Outcome tick(BatchContext run, Tick tick) {
         ClusterClock.tick(run.map(), tick.atMillis());
         RolloutHandler.tick(run);
+        ConfigRevisions.tick(run);
         RememberedAnswers.forgetExpired(run.map());
         RevisionAges.mark(run.map(), run.revision());
         return new Outcome.Acknowledged();
@@ -72,7 +73,7 @@ final class LeaderHandler {
         if (members.isEmpty() || !everyoneReadsIt) {
             return new Outcome.Superseded("not every member reads format level " + raise.level());
         }
-        SystemKeys.putNumber(run.map(), SystemKeys.FORMAT_LEVEL, raise.level());
+        run.raiseFormatLevel(raise.level());
         return new Outcome.Acknowledged();
     }
 }

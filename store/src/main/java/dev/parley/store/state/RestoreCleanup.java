@@ -1,5 +1,7 @@
 package dev.parley.store.state;
 
+import dev.parley.store.config.ConfigArchive;
+import dev.parley.store.config.ConfigHistoryItem;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -80,7 +82,13 @@ public final class RestoreCleanup {
         List<Leases.Lease> leases = new ArrayList<>();
         Leases.visit(map, leases::add);
         leases.forEach(lease -> Leases.put(map, lease.withLeft(lease.ttl())));
-        hashing.record(new RevisionRecord(revision, ClusterState.timeMillis(map), NODE, "", List.copyOf(changes)));
+        RevisionRecord record =
+                new RevisionRecord(revision, ClusterState.timeMillis(map), NODE, "", List.copyOf(changes));
+        hashing.record(record);
+        if (ConfigArchive.since(map).isPresent()) {
+            ConfigArchive.open(map, ConfigArchive.Retention.AGREED, before)
+                    .add(ConfigHistoryItem.of(map, record, KeyRange.ALL));
+        }
         RevisionGap.put(map, new RevisionGap(before, revision));
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         hashing.end();

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ final class RolloutHandler {
     static Outcome decide(BatchContext run, Submission submission, RolloutCommand command) {
         return switch (command) {
             case RolloutCommand.ProposeRollout(ConfigCommand.Propose proposal, RolloutPlan plan) ->
-                ConfigHandler.propose(run, submission, proposal, Optional.of(plan));
+                ConfigHandler.propose(run, submission, proposal, Optional.of(plan), Optional.empty());
             case RolloutCommand.SteerRollout steer -> steer(run, steer);
             case RolloutCommand.NoteReaders note -> RolloutReports.note(run, note);
         };
@@ -132,11 +133,16 @@ final class RolloutHandler {
         Rollout forgotten = oldest.getFirst();
         delete(run, new Change(Keyspace.CONFIG_ROLLOUT, Rollouts.keyOf(forgotten.id())), written);
         Rollouts.forgetReaders(run.map(), forgotten.id());
+        Set<Change> alreadyWritten = Set.copyOf(written);
         for (Key path : forgotten.paths()) {
             Change trail = new Change(Keyspace.CONFIG_TRAIL, path);
             boolean gone =
                     run.map().liveAt(Keyspace.CONFIG, path, run.revision()).isEmpty();
-            if (gone && isThere(run, trail) && !written.contains(trail)) {
+            // A later roll-out may be creating the path. Nodes below level 7 overlook that, and all nodes must decide
+            // alike.
+            boolean inUse = run.hasAppConfig()
+                    && Rollouts.trail(run.map(), path, run.revision()).running().isPresent();
+            if (gone && !inUse && isThere(run, trail) && !alreadyWritten.contains(trail)) {
                 delete(run, trail, written);
             }
         }
@@ -214,11 +220,28 @@ final class RolloutHandler {
         if (rollout.plan().silent().isReachedBy(tally.silent(), tally.readers())) {
             String reason = tally.silent() + " of " + tally.readers() + " clients that read it did not report";
             takeBack(run, rollout, State.STOPPED, reason);
+        } else if (mustPauseAsUnread(run, rollout)) {
+            int stage = rollout.begun().size();
+            SystemKeys.putNumber(run.map(), SystemKeys.rolloutUnread(rollout.id()), stage);
+            pause(
+                    run,
+                    rollout,
+                    "no client read stage " + stage
+                            + "; check its labels and that clients send their names, then continue or abort");
         } else if (rollout.isLastStage()) {
             finish(run, rollout, "");
         } else {
             nextStage(run, rollout);
         }
+    }
+
+    /** A stage that no client read proves nothing. It pauses the roll-out only once, so that an operator can continue. */
+    private static boolean mustPauseAsUnread(BatchContext run, Rollout rollout) {
+        return run.hasAppConfig()
+                && rollout.plan().silent().amount() > 0
+                && SystemKeys.number(run.map(), SystemKeys.rolloutUnread(rollout.id()), 0)
+                        < rollout.begun().size()
+                && !RolloutReports.wasStageRead(run, rollout);
     }
 
     private static void nextStage(BatchContext run, Rollout rollout) {
@@ -229,7 +252,7 @@ final class RolloutHandler {
         Rollout next = rollout.withStage(
                 new Begun(revision, run.atMillis()), ClusterClock.ageMillis(run.map(), run.atMillis()));
         written.addAll(put(run, next));
-        run.commit(rollout.author(), written);
+        ConfigRevisions.commit(run, rollout.author(), written);
         tell(run, "rollout_stage", next);
     }
 
@@ -280,7 +303,7 @@ final class RolloutHandler {
         Rollout ended = rollout.in(state, 0, reason, run.atMillis(), run.nextRevision());
         written.addAll(put(run, ended));
         Rollouts.putUnderWay(run.map(), Rollouts.underWay(run.map()).stream().filter(id -> id != rollout.id()));
-        run.commit(rollout.author(), written);
+        ConfigRevisions.commit(run, rollout.author(), written);
         tell(run, state == State.FINISHED ? "rollout_finished" : "rollout_stopped", ended);
     }
 

@@ -7,6 +7,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.view.ConfigAck;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
@@ -18,6 +19,9 @@ import dev.parley.store.view.Rollouts.Tally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Counts which clients have the new value of a roll-out and what they report of it, and stops it in the entry that has too many reject it. A
@@ -42,7 +46,7 @@ final class RolloutReports {
     static void reported(BatchContext run, ConfigAck ack) {
         for (long id : Rollouts.underWay(run.map())) {
             Rollout rollout = Rollouts.find(run.map(), id).orElseThrow();
-            if (isAbout(ack, rollout)) {
+            if (isAbout(rollout).test(ack)) {
                 since(run, rollout, ack)
                         .filter(since -> ack.revision() >= since)
                         .ifPresent(since -> count(run, rollout, ack.client(), since));
@@ -50,11 +54,32 @@ final class RolloutReports {
         }
     }
 
-    private static boolean isAbout(ConfigAck ack, Rollout rollout) {
-        Bytes text = ack.scope().text();
-        return rollout.paths().stream()
-                .map(Key::bytes)
-                .anyMatch(path -> ack.scope().isPrefix() ? path.startsWith(text) : path.equals(text));
+    /** Whether a client that belongs to the current stage has read the new value. */
+    static boolean wasStageRead(BatchContext run, Rollout rollout) {
+        if (Rollouts.tally(run.map(), rollout.id()).readers() >= Limits.ROLLOUT_CLIENTS_MAX) {
+            return true; // further clients are not counted
+        }
+        PathTrail.Step step = rollout.passage().steps().getLast();
+        PathTrail.Passage stage = new PathTrail.Passage(rollout.id(), List.of(step));
+        boolean[] read = {false};
+        Rollouts.readers(run.map(), rollout.id(), reader -> {
+            // Labels are not stored, so a client of an earlier stage counts only for a stage that selects by percentage
+            // alone.
+            read[0] = reader.since() == step.revision()
+                    || stage.since(new ConfigClient(reader.name(), List.of())).isPresent();
+            return !read[0];
+        });
+        return read[0];
+    }
+
+    /** Tells which reports concern a path of the roll-out. */
+    private static Predicate<ConfigAck> isAbout(Rollout rollout) {
+        TreeSet<Bytes> paths = rollout.paths().stream().map(Key::bytes).collect(Collectors.toCollection(TreeSet::new));
+        return ack -> {
+            Bytes text = ack.scope().text();
+            Bytes next = paths.ceiling(text);
+            return next != null && (ack.scope().isPrefix() ? next.startsWith(text) : next.equals(text));
+        };
     }
 
     /**
@@ -91,9 +116,10 @@ final class RolloutReports {
     /** What the client said of the paths since it has the new value. */
     private static List<ConfigAck> acksOf(BatchContext run, Rollout rollout, String client, long since) {
         List<ConfigAck> acks = new ArrayList<>();
+        Predicate<ConfigAck> isAboutRollout = isAbout(rollout);
         run.map().scan(Keyspace.CONFIG_ACK, ConfigAck.keysOf(client), run.revision(), false, (key, live) -> {
             ConfigAck ack = ConfigAck.of(live);
-            if (ack.revision() >= since && isAbout(ack, rollout)) {
+            if (ack.revision() >= since && isAboutRollout.test(ack)) {
                 acks.add(ack);
             }
             return true;

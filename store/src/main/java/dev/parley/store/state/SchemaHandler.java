@@ -25,8 +25,8 @@ final class SchemaHandler {
         if (put.judgedRevision() > 0 && isNewerThan(run, put)) {
             return new Outcome.Superseded("the configuration below " + put.prefix() + " changed since it was judged");
         }
-        Optional<Outcome> rollout =
-                ConfigPaths.rolloutIn(run, KeyRange.prefix(put.prefix().bytes()));
+        Optional<Outcome> rollout = ConfigPaths.rolloutIn(
+                run.map(), run.revision(), KeyRange.prefix(put.prefix().bytes()));
         if (rollout.isPresent()) {
             return rollout.get(); // its values were judged by the schemas that there were
         }

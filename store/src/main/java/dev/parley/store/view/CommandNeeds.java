@@ -231,6 +231,13 @@ public record CommandNeeds(MapView view, long revision, String user) {
         return switch (command) {
             case ConfigCommand.Propose propose ->
                 write(propose.changes().stream().map(ConfigCommand.ConfigChange::path));
+            // A refusal names a path that has changed.
+            case ConfigCommand.ProposeIfUnchanged propose ->
+                Stream.concat(
+                                of(propose.proposal()).stream(),
+                                propose.unchanged().ranges().stream()
+                                        .map(range -> Need.of(Verb.READ, AccessKind.CONFIG, range)))
+                        .toList();
             // Nodes vote, and end what they proposed for somebody. No request makes these.
             case ConfigCommand.CastVote vote -> List.of();
             case ConfigCommand.AbortProposal abort -> List.of();

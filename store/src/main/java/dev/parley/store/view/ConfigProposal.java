@@ -6,6 +6,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.OutcomeCodec;
 import dev.parley.store.command.PartCodec;
 import dev.parley.store.command.Submission.Fence;
+import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
@@ -38,6 +39,7 @@ import java.util.Optional;
  * @param voters members registered when it was proposed, in the order of their names
  * @param votes in the order of the log, the proposer's first; one of each voter at most
  * @param plan by which the changes reach the clients once they are committed; empty for all of them at once
+ * @param unchanged checked again at the commit; left out once the proposal has ended
  */
 public record ConfigProposal(
         long id,
@@ -54,7 +56,13 @@ public record ConfigProposal(
         List<String> voters,
         List<Vote> votes,
         Verdict verdict,
-        Optional<RolloutPlan> plan) {
+        Optional<RolloutPlan> plan,
+        Optional<UnchangedSince> unchanged) {
+    /**
+     * The stored kind of verdict for a pending proposal that is followed by its {@link #unchanged}. The optional plan already takes the end
+     * of the format, and proposals without the condition must keep their bytes.
+     */
+    private static final int PENDING_IF_UNCHANGED = 6;
 
     /** @param reason of a nack; empty otherwise */
     public record Vote(String node, boolean ack, String reason) {}
@@ -134,7 +142,8 @@ public record ConfigProposal(
                 voters,
                 otherVotes,
                 otherVerdict,
-                plan);
+                plan,
+                otherVerdict instanceof Verdict.Pending ? unchanged : Optional.empty());
     }
 
     Bytes encode() {
@@ -149,7 +158,9 @@ public record ConfigProposal(
         voters.forEach(out::text);
         writeVotes(out, votes);
         switch (verdict) {
-            case Verdict.Pending pending -> out.u8(1);
+            case Verdict.Pending pending ->
+                unchanged.ifPresentOrElse(
+                        condition -> condition.writeTo(out.u8(PENDING_IF_UNCHANGED)), () -> out.u8(1));
             case Verdict.Committed(long revision) -> out.u8(2).i64(revision);
             case Verdict.Rejected rejected -> out.u8(3);
             case Verdict.Refused(Outcome why) -> out.u8(4).longBytes(OutcomeCodec.encode(why));
@@ -161,28 +172,46 @@ public record ConfigProposal(
 
     static ConfigProposal decode(Bytes content) {
         BinaryReader in = new BinaryReader(content);
+        long id = in.i64();
+        String node = in.text();
+        String author = in.text();
+        String comment = in.text();
+        long atMillis = in.i64();
+        long timeoutMillis = in.i64();
+        List<ConfigChange> changes = in.list(Limits.CHANGES_PER_PROPOSAL_MAX, () -> ConfigChange.read(in));
+        Precondition precondition = PartCodec.readPrecondition(in);
+        List<Fence> fences = in.list(Limits.FENCES_PER_COMMAND_MAX, () -> new Fence(in.text(), in.text(), in.i64()));
+        long schemaRevision = in.i64();
+        int required = in.i32();
+        List<String> voters = in.list(Limits.MEMBERS_MAX, in::text);
+        List<Vote> votes = readVotes(in);
+        int kind = in.u8();
+        Verdict verdict = readVerdict(kind, in);
+        Optional<UnchangedSince> unchanged =
+                kind == PENDING_IF_UNCHANGED ? Optional.of(UnchangedSince.read(in)) : Optional.empty();
+        Optional<RolloutPlan> plan = in.isAtEnd() ? Optional.empty() : Optional.of(RolloutPlan.read(in));
         return new ConfigProposal(
-                in.i64(),
-                in.text(),
-                in.text(),
-                in.text(),
-                in.i64(),
-                in.i64(),
-                in.list(Limits.CHANGES_PER_PROPOSAL_MAX, () -> ConfigChange.read(in)),
-                PartCodec.readPrecondition(in),
-                in.list(Limits.FENCES_PER_COMMAND_MAX, () -> new Fence(in.text(), in.text(), in.i64())),
-                in.i64(),
-                in.i32(),
-                in.list(Limits.MEMBERS_MAX, in::text),
-                readVotes(in),
-                readVerdict(in),
-                in.isAtEnd() ? Optional.empty() : Optional.of(RolloutPlan.read(in)));
+                id,
+                node,
+                author,
+                comment,
+                atMillis,
+                timeoutMillis,
+                changes,
+                precondition,
+                fences,
+                schemaRevision,
+                required,
+                voters,
+                votes,
+                verdict,
+                plan,
+                unchanged);
     }
 
-    private static Verdict readVerdict(BinaryReader in) {
-        int kind = in.u8();
+    private static Verdict readVerdict(int kind, BinaryReader in) {
         return switch (kind) {
-            case 1 -> new Verdict.Pending();
+            case 1, PENDING_IF_UNCHANGED -> new Verdict.Pending();
             case 2 -> new Verdict.Committed(in.i64());
             case 3 -> new Verdict.Rejected();
             case 4 -> new Verdict.Refused(OutcomeCodec.decode(in.longBytes(Limits.REMEMBERED_ANSWER_BYTES_MAX)));

@@ -23,7 +23,7 @@ public final class Hooks {
     private Hooks() {}
 
     /**
-     * @param event its name; {@code *} is every one
+     * @param event its name; {@code *} is every one except {@link HookCommand#CONFIG_CHANGED}
      * @param url that gets it
      * @param priority higher ones are told first
      * @param created revision that made it
@@ -31,7 +31,7 @@ public final class Hooks {
      */
     public record Hook(String id, String event, String url, int priority, long created, long revision) {
         public boolean wants(String eventName) {
-            return event.equals("*") || event.equals(eventName);
+            return event.equals(eventName) || event.equals("*") && !eventName.equals(HookCommand.CONFIG_CHANGED);
         }
     }
 

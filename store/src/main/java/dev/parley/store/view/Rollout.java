@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * <pre>
  *   RUNNING --the last stage is over, or somebody finishes it--> FINISHED
  *     |  '----clients reject it, or are silent--> STOPPED
- *     '--pause--> PAUSED, which ends in the same ways, but not by time
+ *     '--pause--> PAUSED, which ends in the same ways, but not by time; a stage that no client read pauses it, too
  * </pre>
  *
  * @param id of the proposal that it began as
@@ -66,7 +66,11 @@ public record Rollout(
             this.code = code;
         }
 
-        static State ofCode(int code) {
+        public int code() {
+            return code;
+        }
+
+        public static State ofCode(int code) {
             for (State state : values()) {
                 if (state.code == code) {
                     return state;

@@ -58,6 +58,14 @@ public final class Rollouts {
                 .orElse(PathTrail.NONE);
     }
 
+    /** The new value of a path while it is rolled out; empty if the roll-out deletes the path, or if there is none. */
+    public static Optional<Bytes> stagedValue(MapView view, Key path, long revision) {
+        return trail(view, path, revision)
+                .running()
+                .flatMap(PathTrail.Running::entry)
+                .map(entry -> ConfigEntry.decode(entry).json());
+    }
+
     // -- its clients ----------------------------------------------------------------------------------------------
 
     /** What a client says of the new value. */
@@ -148,5 +156,8 @@ public final class Rollouts {
         map.cells(SystemKeys.rolloutReaders(rollout), (name, content) -> names.add(name));
         names.forEach(map::removeCell);
         map.removeCell(SystemKeys.rolloutTally(rollout));
+        if (map.cell(SystemKeys.rolloutUnread(rollout)).isPresent()) {
+            map.removeCell(SystemKeys.rolloutUnread(rollout));
+        }
     }
 }

@@ -201,8 +201,15 @@ public final class Outcomes {
                                 "This Idempotency-Key was used for another request."),
                         "Idempotency-Key",
                         "belongs to one request");
-            case Outcome.RevisionGone(long compacted) -> Compaction.problem("/revision", compacted);
-            case Outcome.RevisionAhead(long newest) -> Compaction.ahead("/revision", newest);
+            case Outcome.RevisionGone(long compacted) -> Compaction.problem(revisionField(asked), compacted);
+            case Outcome.RevisionAhead(long newest) -> Compaction.ahead(revisionField(asked), newest);
+            case Outcome.ConfigChanged(Key path, long revision) ->
+                Problem.of(
+                                ProblemType.PRECONDITION_FAILED,
+                                "/unchanged",
+                                path + " was changed at revision " + revision + ".")
+                        .with(json -> json.name("path").text(path.toString()))
+                        .with("revision", revision);
             case Outcome.RangeTooLarge(long max) ->
                 rule(
                         Problem.of(
@@ -269,6 +276,10 @@ public final class Outcomes {
                 Problem.of(ProblemType.SUPERSEDED, ledger + " has " + count + " entries by now.");
             case Outcome.Superseded(String why) -> Problem.of(ProblemType.SUPERSEDED, why + ".");
         };
+    }
+
+    private static String revisionField(Asked asked) {
+        return asked.command() instanceof ConfigCommand.ProposeIfUnchanged ? "/unchanged/since" : "/revision";
     }
 
     /** @param actual revision of what the request is about; 0 when it does not exist */

@@ -6,7 +6,10 @@ import dev.parley.coordination.config.ConfigProposer.Agreement;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -15,13 +18,17 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
+import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,19 +37,16 @@ import java.util.function.LongSupplier;
  * @param nanos a monotonic clock
  */
 public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
+    static final String DRY_RUN = "dry_run";
+
     /** The change is in force. @param replayed whether an earlier copy of the request had brought it about */
     record Agreed(Agreement.Committed committed, boolean replayed) {}
 
     /** @throws Problem when the change was not, or may not have been, committed */
     Agreed agree(Request request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
         long start = nanos.getAsLong();
-        // Before the values are judged: what is wrong with them tells of the schema.
-        change.changes()
-                .forEach(wanted -> Caller.current().require(Need.of(Verb.WRITE, AccessKind.CONFIG, wanted.path())));
-        List<Fault> faults = proposer.check(change.changes());
-        if (!faults.isEmpty()) {
-            throw rejected(faults);
-        }
+        requireRights(Verb.WRITE, change);
+        requireValid(change);
         var submission = headers.submission(change.command(), request, content);
         ConfigProposer.Proposed proposed = proposer.propose(submission, change, start);
         if (proposed.agreement() instanceof Agreement.Committed committed) {
@@ -50,6 +54,46 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
         }
         Problem problem = problem(proposed.agreement(), asked(change.command()));
         throw proposed.replayed() ? problem.withHeader(Outcomes.REPLAY, "true") : problem;
+    }
+
+    /** Checks a change against the newest state and this node's validators, without proposing it. */
+    Answer dryRun(Replica replica, ConfigProposer.Request change) {
+        requireRights(Verb.READ, change);
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(replica)) {
+            if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
+                throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
+            }
+            requireValid(change);
+            if (change.refusal(read.view(), read.revision()).orElse(null) instanceof Outcome.Refused why) {
+                throw Outcomes.problem(why, read.revision(), asked(change.command()));
+            }
+            JsonWriter json = new JsonWriter(512).object();
+            paths(json, change.changes());
+            return Answer.json(200, json.end()).revision(read.revision());
+        }
+    }
+
+    /** This comes before the values are checked, because what is wrong with them reveals the schema. */
+    private static void requireRights(Verb verb, ConfigProposer.Request change) {
+        Caller caller = Caller.current();
+        change.changes().forEach(wanted -> caller.require(Need.of(verb, AccessKind.CONFIG, wanted.path())));
+        change.unchanged().stream()
+                .flatMap(condition -> condition.ranges().stream())
+                .forEach(range -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, range)));
+    }
+
+    private void requireValid(ConfigProposer.Request change) {
+        List<Fault> faults = proposer.check(change.changes());
+        if (!faults.isEmpty()) {
+            throw rejected(faults);
+        }
+    }
+
+    /** Writes the member {@code paths} into an object that has begun. */
+    static void paths(JsonWriter json, List<ConfigCommand.ConfigChange> changes) {
+        json.name("paths").array();
+        changes.forEach(change -> json.utf8(change.path().bytes().unsafeArray()));
+        json.endArray();
     }
 
     /** A command of the caller that another path can be in the way of. */
@@ -101,10 +145,19 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
     private static void reasons(JsonWriter json, ConfigProposal ended) {
         json.name("errors").array();
         ended.votes().stream().filter(vote -> !vote.ack()).forEach(vote -> {
-            json.object().name("field").text(ended.changes().getFirst().path().toString());
+            json.object().name("field").text(rejectedPath(ended, vote.reason()));
             json.name("rule").text(vote.node() + ": " + vote.reason()).end();
         });
         json.endArray();
+    }
+
+    /** A voter's reason begins with the first path that it objects to. */
+    private static String rejectedPath(ConfigProposal proposal, String reason) {
+        return proposal.changes().stream()
+                .map(change -> change.path().toString())
+                .filter(path -> reason.startsWith(path + ": "))
+                .max(Comparator.comparingInt(String::length))
+                .orElseGet(() -> proposal.changes().getFirst().path().toString());
     }
 
     static Problem rejected(List<Fault> faults) {

@@ -1,7 +1,6 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
-import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
@@ -10,14 +9,12 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.WriteHeaders;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
@@ -28,7 +25,6 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ConfigEntry;
@@ -39,9 +35,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** {@code /v1/config-releases} and {@code /v1/config-rollbacks}: several entries in one agreement, all or none. */
 public final class ConfigReleaseResource implements Resource {
+    private static final List<String> RELEASE_PARAMETERS = Stream.concat(
+                    ConfigResource.WRITE_PARAMETERS.stream(), Stream.of(ConfigChanges.DRY_RUN))
+            .toList();
+
     private final Replica replica;
     private final ConfigChanges agreements;
 
@@ -57,67 +58,18 @@ public final class ConfigReleaseResource implements Resource {
                 Route.ofConditional("/v1/config-rollbacks").on("POST", this::rollBack));
     }
 
-    /** What a body asks for. */
-    record Release(List<ConfigChange> changes, String comment) {}
-
     private Answer release(Request request, String rest) {
-        Params params = request.params(ConfigResource.WRITE_PARAMETERS);
+        Params params = request.params(RELEASE_PARAMETERS);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
-        Release release = JsonObject.read(request, content, body -> {
-            body.only(List.of("changes", "comment"));
-            return release(request, body);
+        ReleaseBody release = JsonObject.read(request, content, body -> {
+            body.only(List.of("changes", "comment", "unchanged"));
+            return ReleaseBody.read(request, body);
         });
+        if (params.flag(ConfigChanges.DRY_RUN)) {
+            return agreements.dryRun(replica, release.proposal(request, params, Optional.empty()));
+        }
         return agree(request, params, companions, content, release, release.changes());
-    }
-
-    /** @param body has checked its fields */
-    static Release release(Request request, JsonObject body) {
-        List<ConfigChange> changes = body.objects("changes", Limits.CHANGES_PER_PROPOSAL_MAX).stream()
-                .map(ConfigReleaseResource::change)
-                .toList();
-        return new Release(check(request, changes), comment(body));
-    }
-
-    private static ConfigChange change(JsonObject object) {
-        object.only(List.of("path", "value", "delete"));
-        Key path = PathKeys.ofField(object.pointer("path"), object.requiredText("path"));
-        if (object.flag("delete") == object.has("value")) {
-            throw Problem.field(object.pointer(), "Exactly one of value and delete must be given.");
-        }
-        return new ConfigChange(path, object.json("value"));
-    }
-
-    private static String comment(JsonObject body) {
-        String comment = body.text("comment").orElse("");
-        if (comment.length() > ConfigResource.COMMENT_CHARS_MAX) {
-            throw Problem.field(
-                    "/comment", "comment must have at most " + ConfigResource.COMMENT_CHARS_MAX + " characters.");
-        }
-        return comment;
-    }
-
-    private static List<ConfigChange> check(Request request, List<ConfigChange> changes) {
-        if (changes.isEmpty()) {
-            throw Problem.field("/changes", "There must be a change.");
-        }
-        if (changes.stream().map(ConfigChange::path).distinct().count() < changes.size()) {
-            throw Problem.field("/changes", "A release may change a path only once.");
-        }
-        if (changes.size() > 1) {
-            request.requireUnconditional();
-        }
-        long bytes = changes.stream()
-                .mapToLong(change -> change.json().map(Bytes::size).orElse(0))
-                .sum();
-        if (changes.size() > Limits.CHANGES_PER_PROPOSAL_MAX || bytes > Limits.VALUE_BYTES_MAX) {
-            throw Problem.of(
-                    ProblemType.BODY_TOO_LARGE,
-                    "/changes",
-                    "A release has at most " + Limits.CHANGES_PER_PROPOSAL_MAX + " changes and "
-                            + Limits.VALUE_BYTES_MAX + " bytes of values.");
-        }
-        return changes;
     }
 
     /** @param told those that the answer names */
@@ -126,22 +78,15 @@ public final class ConfigReleaseResource implements Resource {
             Params params,
             WriteHeaders companions,
             Bytes content,
-            Release release,
+            ReleaseBody release,
             List<ConfigChange> told) {
-        ConfigProposer.Request change =
-                ConfigResource.change(params, release.changes(), Conditions.of(request), release.comment());
+        ConfigProposer.Request change = release.proposal(request, params, Optional.empty());
         Agreed agreed = agreements.agree(request, companions, content, change);
         JsonWriter json = new JsonWriter(512);
         json.object();
-        paths(json, told);
+        ConfigChanges.paths(json, told);
         ConfigResource.describe(json, agreed);
         return ConfigResource.answer(agreed.committed().pending().isEmpty() ? 200 : 202, json, agreed);
-    }
-
-    private static void paths(JsonWriter json, List<ConfigChange> changes) {
-        json.name("paths").array();
-        changes.forEach(change -> json.utf8(change.path().bytes().unsafeArray()));
-        json.endArray();
     }
 
     // -- rolling back ---------------------------------------------------------------------------------------------
@@ -156,7 +101,7 @@ public final class ConfigReleaseResource implements Resource {
                     ? KeyRange.single(PathKeys.ofField("/path", body.requiredText("path")))
                     : KeyRange.prefix(PathKeys.prefixOfField("/prefix", body.requiredText("prefix")));
             long revision = body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision"));
-            return new Rollback(range, revision, ConfigReleaseResource.comment(body));
+            return new Rollback(range, revision, ReleaseBody.comment(body));
         }
     }
 
@@ -177,7 +122,7 @@ public final class ConfigReleaseResource implements Resource {
         if (changes.isEmpty()) {
             JsonWriter json = new JsonWriter(64);
             json.object();
-            paths(json, changes);
+            ConfigChanges.paths(json, changes);
             json.name("revision").number(newest).end();
             return Answer.json(200, json).revision(newest);
         }
@@ -185,7 +130,7 @@ public final class ConfigReleaseResource implements Resource {
         List<ConfigChange> told = changes.stream()
                 .filter(change -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, change.path())))
                 .toList();
-        return agree(request, params, companions, content, new Release(check(request, changes), back.comment()), told);
+        return agree(request, params, companions, content, ReleaseBody.of(request, changes, back.comment()), told);
     }
 
     /** By the same request: once it is committed nothing differs any more, and yet its answer is the first one. */
@@ -195,18 +140,7 @@ public final class ConfigReleaseResource implements Resource {
     }
 
     private static List<ConfigChange> differences(OpenRead read, KeyRange range, long revision) {
-        if (revision > read.revision()) {
-            throw Problem.of(
-                            ProblemType.REVISION_ABOVE_NEWEST,
-                            "/revision",
-                            "The newest revision is " + read.revision() + ".")
-                    .with("revision", read.revision());
-        }
-        long compacted = dev.parley.store.view.ClusterState.compactionRevision(read.view());
-        if (revision < compacted) {
-            throw read.mark(Compaction.problem("/revision", compacted));
-        }
-        Map<Key, Version.Live> then = entries(read.at(revision), range);
+        Map<Key, Version.Live> then = ConfigReads.at(read, "/revision", revision, past -> entries(past, range));
         Map<Key, Version.Live> now = entries(read, range);
         List<ConfigChange> changes = new ArrayList<>();
         then.forEach((path, live) -> {

@@ -80,9 +80,7 @@ public final class ConfigResource implements Resource {
         Conditions conditions = Conditions.of(request);
         Optional<Duration> wait = Preferences.wait(request);
         if (wait.isEmpty() || !conditions.hasIfNoneMatch() || level.revision().isPresent()) {
-            try (OpenRead read = level.open(seen)) {
-                return evaluate(read, path, conditions);
-            }
+            return ConfigReads.answer(level, seen, read -> evaluate(read, path, conditions));
         }
         return longPoll.on(seen)
                 .await(request, level, Keyspace.CONFIG, path, wait.get(), read -> evaluate(read, path, conditions));
@@ -186,6 +184,7 @@ public final class ConfigResource implements Resource {
                 conditions.forWrite(),
                 comment,
                 params.timeout(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -10,7 +10,6 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.WriteHeaders;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
@@ -61,22 +60,20 @@ public final class ConfigRolloutResource implements Resource {
 
     // -- beginning ------------------------------------------------------------------------------------------------
 
-    private record Begin(ConfigReleaseResource.Release release, RolloutPlan plan) {}
+    private record Begin(ReleaseBody release, RolloutPlan plan) {}
 
     private Answer begin(Request request, String rest) {
-        Params params = request.params(List.of("quorum", "timeout"));
+        Params params = request.params(List.of("quorum", "timeout", ConfigChanges.DRY_RUN));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
-            body.only(List.of("changes", "stages", "stop_when", "comment"));
-            return new Begin(ConfigReleaseResource.release(request, body), RolloutBody.plan(body));
+            body.only(List.of("changes", "stages", "stop_when", "comment", "unchanged"));
+            return new Begin(ReleaseBody.read(request, body), RolloutBody.plan(body));
         });
-        var change = ConfigResource.change(
-                        params,
-                        begin.release().changes(),
-                        Conditions.of(request),
-                        begin.release().comment())
-                .inStages(begin.plan());
+        var change = begin.release().proposal(request, params, Optional.of(begin.plan()));
+        if (params.flag(ConfigChanges.DRY_RUN)) {
+            return agreements.dryRun(replica, change);
+        }
         Agreed agreed = agreements.agree(request, companions, content, change);
         String id = ConfigJson.id(agreed.committed().proposal());
         try (OpenRead read = newest(agreed.committed().revision(), params)) {
@@ -164,7 +161,7 @@ public final class ConfigRolloutResource implements Resource {
         JsonWriter json = new JsonWriter(1 << 10);
         json.object();
         RolloutJson.summary(json, read.view(), rollout);
-        RolloutJson.changes(json, read.view(), rollout);
+        RolloutJson.changes(json, read.view(), read.revision(), rollout);
         json.name("reports").array();
         long[] count = {0};
         Rollouts.readers(read.view(), rollout.id(), reader -> {

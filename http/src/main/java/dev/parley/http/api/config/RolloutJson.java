@@ -3,13 +3,14 @@ package dev.parley.http.api.config;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
+import dev.parley.store.config.ArchivedConfig;
+import dev.parley.store.config.ArchivedHistory;
+import dev.parley.store.config.ConfigHistoryItem;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
-import dev.parley.store.data.RevisionRecord;
-import dev.parley.store.rollout.PathTrail;
-import dev.parley.store.rollout.PathTrail.Running;
 import dev.parley.store.rollout.RolloutPlan.Stage;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
 import dev.parley.store.view.ClusterClock;
@@ -21,12 +22,16 @@ import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Said;
 import dev.parley.store.view.Rollouts.Tally;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Writes roll-outs as JSON. */
 final class RolloutJson {
+    /** New values are bounded by the size of a release, but the values that they replace are not. */
+    private static final int PREVIOUS_BYTES_MAX = 4 << 20;
+
     private RolloutJson() {}
 
     static String state(State state) {
@@ -72,6 +77,7 @@ final class RolloutJson {
         if (!rollout.comment().isEmpty()) {
             json.name("comment").text(rollout.comment());
         }
+        json.name("started_at").text(Times.format(rollout.begun().getFirst().atMillis()));
         json.name("changed_at").text(Times.format(rollout.changedMillis()));
         json.name("revision").number(rollout.revision());
     }
@@ -107,52 +113,54 @@ final class RolloutJson {
         }
     }
 
-    /** Writes what a revision did to a path that is being rolled out, for the history. */
-    static void step(JsonWriter json, MapView view, RevisionRecord record, Key path) {
-        json.object().name("revision").number(record.revision());
-        json.name("path").utf8(path.bytes().unsafeArray());
-        json.name("type").text("rollout");
-        record.changes().stream()
-                .filter(change -> change.keyspace() == Keyspace.CONFIG_ROLLOUT)
-                .flatMap(change -> view.liveAt(Keyspace.CONFIG_ROLLOUT, change.key(), record.revision()).stream())
-                .findFirst()
-                .map(Rollout::of)
-                .ifPresent(rollout -> {
-                    json.name("rollout").text(Long.toString(rollout.id()));
-                    json.name("state").text(state(rollout.state()));
-                    json.name("stage").number(rollout.begun().size());
-                    if (!rollout.reason().isEmpty()) {
-                        json.name("reason").text(rollout.reason());
-                    }
-                });
-        valueAt(view, path, record.revision())
-                .ifPresent(value -> json.name("value").json(value.unsafeArray()));
-        json.name("at").text(Times.format(record.atMillis())).end();
-    }
-
-    /** The new value of a path while it is rolled out; empty when it is to be deleted. */
-    private static Optional<Bytes> valueAt(MapView view, Key path, long revision) {
-        return view.liveAt(Keyspace.CONFIG_TRAIL, path, revision)
-                .map(PathTrail::of)
-                .flatMap(PathTrail::running)
-                .flatMap(Running::entry)
-                .map(entry -> ConfigEntry.decode(entry).json());
-    }
-
-    /** Writes what the paths were to become, as far as the history reaches back. */
-    static void changes(JsonWriter json, MapView view, Rollout rollout) {
-        long began = rollout.begun().getFirst().revision();
-        if (began < ClusterState.compactionRevision(view)) {
+    /** Writes the new and the previous value of each path, unless the history no longer has them. */
+    static void changes(JsonWriter json, MapView view, long newest, Rollout rollout) {
+        Optional<List<PathChange>> changes = changesOf(view, newest, rollout);
+        if (changes.isEmpty()) {
             return;
         }
         json.name("changes").array();
-        for (Key path : rollout.paths()) {
-            json.object().name("path").utf8(path.bytes().unsafeArray());
-            valueAt(view, path, began)
+        for (PathChange change : changes.get()) {
+            json.object().name("path").utf8(change.path().bytes().unsafeArray());
+            change.value()
                     .ifPresentOrElse(value -> json.name("value").json(value.unsafeArray()), () -> json.name("delete")
                             .bool(true));
+            change.previous().ifPresent(value -> json.name("previous").json(value.unsafeArray()));
+            if (change.previousOmitted()) {
+                json.name("previous_omitted").bool(true);
+            }
             json.end();
         }
         json.endArray();
+    }
+
+    private record PathChange(Key path, Optional<Bytes> value, Optional<Bytes> previous, boolean previousOmitted) {}
+
+    private static Optional<List<PathChange>> changesOf(MapView view, long newest, Rollout rollout) {
+        // While a roll-out is under way its paths cannot change, so the newest state has both values.
+        long revision =
+                rollout.isUnderWay() ? newest : rollout.begun().getFirst().revision();
+        boolean archived = revision < ClusterState.compactionRevision(view);
+        MapView stable = archived ? new ArchivedConfig(view, newest) : view;
+        List<PathChange> changes = new ArrayList<>();
+        long previousBytes = 0;
+        try {
+            for (Key path : rollout.paths()) {
+                if (archived && ArchivedHistory.completeSince(view, KeyRange.single(path)) > revision) {
+                    return Optional.empty();
+                }
+                Optional<Bytes> value = archived
+                        ? ArchivedHistory.step(view, path, revision).flatMap(ConfigHistoryItem.RolloutStep::value)
+                        : Rollouts.stagedValue(view, path, revision);
+                Optional<Bytes> previous = stable.liveAt(Keyspace.CONFIG, path, revision)
+                        .map(live -> ConfigEntry.of(live).json());
+                previousBytes += previous.map(Bytes::size).orElse(0);
+                boolean omitted = previous.isPresent() && previousBytes > PREVIOUS_BYTES_MAX;
+                changes.add(new PathChange(path, value, omitted ? Optional.empty() : previous, omitted));
+            }
+        } catch (ArchivedConfig.VersionGone expiredMeanwhile) {
+            return Optional.empty();
+        }
+        return Optional.of(changes);
     }
 }

@@ -15,8 +15,8 @@ import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ public final class Caller {
     private final long endsAtMillis;
     private final String address;
     private final Trail trail;
-    private final CopyOnWriteArrayList<Need> needs = new CopyOnWriteArrayList<>();
+    private final Set<Need> needs = ConcurrentHashMap.newKeySet(2);
 
     /** See {@link #hold}. Two watches may take the same right, so each has a key of its own. */
     private final Map<Object, Need> held = new ConcurrentHashMap<>();
@@ -201,7 +201,7 @@ public final class Caller {
             trail.refused(need);
             throw refusal(missing.get());
         }
-        needs.addIfAbsent(need);
+        needs.add(need);
     }
 
     /** Whether the user was found to have this very right. */

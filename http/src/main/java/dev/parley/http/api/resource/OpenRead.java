@@ -15,16 +15,21 @@ import java.util.Optional;
 /** A state that a request reads, at one revision. The caller of {@link ReadLevel#open} closes it. */
 public final class OpenRead implements AutoCloseable {
     private final StateView view;
+
+    /** Where {@link #get} and {@link #scan} read; the view itself unless the revision is compacted. */
+    private final MapView entries;
+
     private final long ageMillis;
     private final boolean stale;
     private final long revision;
 
     OpenRead(StateView view, long ageMillis, boolean stale) {
-        this(view, ageMillis, stale, view.position().revision());
+        this(view, view, ageMillis, stale, view.position().revision());
     }
 
-    private OpenRead(StateView view, long ageMillis, boolean stale, long revision) {
+    private OpenRead(StateView view, MapView entries, long ageMillis, boolean stale, long revision) {
         this.view = view;
+        this.entries = entries;
         this.ageMillis = ageMillis;
         this.stale = stale;
         this.revision = revision;
@@ -32,7 +37,12 @@ public final class OpenRead implements AutoCloseable {
 
     /** This state at an earlier revision. Closing one closes both. */
     public OpenRead at(long earlier) {
-        return new OpenRead(view, ageMillis, stale, earlier);
+        return at(earlier, view);
+    }
+
+    /** As {@link #at(long)}, with the entries read from another source. */
+    public OpenRead at(long earlier, MapView source) {
+        return new OpenRead(view, source, ageMillis, stale, earlier);
     }
 
     public long revision() {
@@ -44,7 +54,7 @@ public final class OpenRead implements AutoCloseable {
     }
 
     public Optional<Version.Live> get(Keyspace keyspace, Key key) {
-        return view.liveAt(keyspace, key, revision);
+        return entries.liveAt(keyspace, key, revision);
     }
 
     public void scan(KeyRange range, boolean reverse, MapView.Visitor visitor) {
@@ -53,7 +63,7 @@ public final class OpenRead implements AutoCloseable {
 
     public void scan(Keyspace keyspace, KeyRange range, boolean reverse, MapView.Visitor visitor) {
         if (!range.isEmpty()) {
-            view.scan(keyspace, range, revision, reverse, visitor);
+            entries.scan(keyspace, range, revision, reverse, visitor);
         }
     }
 

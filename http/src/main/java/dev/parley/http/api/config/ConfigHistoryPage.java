@@ -1,0 +1,106 @@
+package dev.parley.http.api.config;
+
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Times;
+import dev.parley.store.config.ConfigHistoryItem;
+import dev.parley.store.data.Version;
+import dev.parley.store.view.ConfigEntry;
+import java.util.List;
+
+/** Writes one page of the configuration's history as JSON. A page never splits a revision. */
+final class ConfigHistoryPage {
+    private static final int BYTES_MAX = 4 << 20;
+
+    private final JsonWriter json = new JsonWriter(4 << 10);
+    private final long limit;
+    private int written;
+
+    /** The {@code before} of the next page; 0 if there is none. */
+    private long next;
+
+    ConfigHistoryPage(long revision, long limit) {
+        this.limit = limit;
+        json.object().name("revision").number(revision).name("items").array();
+    }
+
+    /** Adds the items of one revision. Returns false if the page is full, in which case the next page begins with them. */
+    boolean add(List<ConfigHistoryItem> items) {
+        if (items.isEmpty()) {
+            return true;
+        }
+        if (written > 0 && written + items.size() > limit || json.size() >= BYTES_MAX) {
+            continueAt(items.getFirst().revision());
+            return false;
+        }
+        for (ConfigHistoryItem item : items) {
+            json.object().name("revision").number(item.revision());
+            json.name("path").utf8(item.path().bytes().unsafeArray());
+            switch (item) {
+                case ConfigHistoryItem.Write write -> write(write);
+                case ConfigHistoryItem.RolloutStep step -> write(step);
+            }
+            json.end();
+        }
+        written += items.size();
+        return true;
+    }
+
+    private void write(ConfigHistoryItem.Write write) {
+        if (write.version() instanceof Version.Live live) {
+            json.name("type")
+                    .text("put")
+                    .name("value")
+                    .json(ConfigEntry.of(live).json().unsafeArray());
+            json.name("version").number(live.version());
+        } else {
+            json.name("type").text("delete");
+        }
+        write.source().ifPresent(source -> {
+            json.name("node").text(source.node()).name("proposal").text(Long.toString(source.proposal()));
+            textUnlessEmpty("comment", source.comment());
+        });
+        json.name("at").text(Times.format(write.atMillis()));
+        textUnlessEmpty("author", write.author());
+    }
+
+    private void write(ConfigHistoryItem.RolloutStep step) {
+        json.name("type").text("rollout").name("rollout").text(Long.toString(step.rollout()));
+        json.name("state").text(RolloutJson.state(step.state())).name("stage").number(step.stage());
+        textUnlessEmpty("reason", step.reason());
+        step.value().ifPresent(value -> json.name("value").json(value.unsafeArray()));
+        json.name("at").text(Times.format(step.atMillis()));
+    }
+
+    private void textUnlessEmpty(String name, String text) {
+        if (!text.isEmpty()) {
+            json.name(name).text(text);
+        }
+    }
+
+    /** Ends the page, and lets the next one begin with this revision. */
+    void continueAt(long revision) {
+        next = revision + 1;
+    }
+
+    boolean hasMore() {
+        return next > 0;
+    }
+
+    boolean isEmpty() {
+        return written == 0;
+    }
+
+    /** @param completeSince the revision from which the history has every change; 1 if nothing is missing */
+    JsonWriter end(long completeSince) {
+        json.endArray().name("more").bool(hasMore()).name("next");
+        if (hasMore()) {
+            json.number(next);
+        } else {
+            json.nothing();
+        }
+        if (completeSince > 1) {
+            json.name("complete_since").number(completeSince);
+        }
+        return json.end();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.parley.http.api.config;
+
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.http.message.Conditions;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.PathKeys;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Request;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.UnchangedSince;
+import dev.parley.store.data.BinaryWriter;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.RolloutPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The fields that the bodies of releases and roll-outs share. */
+record ReleaseBody(List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged) {
+    /** The comment and the stages are stored with every path. This bounds their sum for proposals of more than 1,000 changes. */
+    private static final int REPEATED_BYTES_MAX = 16 << 20;
+
+    /** @param body whose unknown fields the caller has refused */
+    static ReleaseBody read(Request request, JsonObject body) {
+        List<ConfigChange> changes = body.objects("changes", Limits.CHANGES_PER_PROPOSAL_MAX).stream()
+                .map(ReleaseBody::change)
+                .toList();
+        check(request, changes);
+        Optional<UnchangedSince> unchanged =
+                body.has("unchanged") ? Optional.of(unchanged(body.object("unchanged"))) : Optional.empty();
+        return new ReleaseBody(changes, comment(body), unchanged);
+    }
+
+    /** A release that the server has worked out, such as a rollback. */
+    static ReleaseBody of(Request request, List<ConfigChange> changes, String comment) {
+        check(request, changes);
+        return new ReleaseBody(changes, comment, Optional.empty());
+    }
+
+    private static ConfigChange change(JsonObject object) {
+        object.only(List.of("path", "value", "delete"));
+        Key path = PathKeys.ofField(object.pointer("path"), object.requiredText("path"));
+        if (object.flag("delete") == object.has("value")) {
+            throw Problem.field(object.pointer(), "Exactly one of value and delete must be given.");
+        }
+        Optional<Bytes> value = object.json("value");
+        if (value.isPresent() && value.get().size() > Limits.VALUE_BYTES_MAX) {
+            throw tooLarge();
+        }
+        return new ConfigChange(path, value);
+    }
+
+    private static UnchangedSince unchanged(JsonObject object) {
+        object.only(List.of("prefixes", "since"));
+        String pointer = object.pointer("prefixes");
+        List<String> texts = object.texts("prefixes", Limits.UNCHANGED_PREFIXES_MAX);
+        if (texts.isEmpty()) {
+            throw Problem.field(pointer, "prefixes must list at least one prefix.");
+        }
+        List<Bytes> prefixes = new ArrayList<>(texts.size());
+        for (String text : texts) {
+            prefixes.add(PathKeys.prefixOfField(pointer + "/" + prefixes.size(), text));
+        }
+        long since = object.number("since", 0, Numbers.MAX).orElseThrow(() -> object.missing("since"));
+        return new UnchangedSince(prefixes, since);
+    }
+
+    static String comment(JsonObject body) {
+        String comment = body.text("comment").orElse("");
+        if (comment.length() > ConfigResource.COMMENT_CHARS_MAX) {
+            throw Problem.field(
+                    "/comment", "comment must have at most " + ConfigResource.COMMENT_CHARS_MAX + " characters.");
+        }
+        return comment;
+    }
+
+    private static void check(Request request, List<ConfigChange> changes) {
+        if (changes.isEmpty()) {
+            throw Problem.field("/changes", "There must be a change.");
+        }
+        if (changes.stream().map(ConfigChange::path).distinct().count() < changes.size()) {
+            throw Problem.field("/changes", "A release may change a path only once.");
+        }
+        if (changes.size() > 1) {
+            request.requireUnconditional();
+        }
+        long valueBytes = changes.stream()
+                .mapToLong(change -> change.json().map(Bytes::size).orElse(0))
+                .sum();
+        if (changes.size() > Limits.CHANGES_PER_PROPOSAL_MAX || valueBytes > Limits.VALUE_BYTES_MAX) {
+            throw tooLarge();
+        }
+        if (changes.stream().mapToLong(change -> change.path().bytes().size()).sum() > Limits.PROPOSAL_PATH_BYTES_MAX) {
+            throw Problem.of(
+                    ProblemType.BODY_TOO_LARGE,
+                    "/changes",
+                    "The paths of a release have at most " + Limits.PROPOSAL_PATH_BYTES_MAX + " bytes together.");
+        }
+    }
+
+    private static Problem tooLarge() {
+        return Problem.of(
+                ProblemType.BODY_TOO_LARGE,
+                "/changes",
+                "A release has at most " + Limits.CHANGES_PER_PROPOSAL_MAX + " changes and " + Limits.VALUE_BYTES_MAX
+                        + " bytes of values.");
+    }
+
+    /** @param plan of a roll-out; empty for a release */
+    ConfigProposer.Request proposal(Request request, Params params, Optional<RolloutPlan> plan) {
+        BinaryWriter repeated = new BinaryWriter(256).text(comment);
+        plan.ifPresent(stages -> stages.writeTo(repeated));
+        int bytesMax = REPEATED_BYTES_MAX / changes.size();
+        if (changes.size() > Limits.CHANGES_PER_SMALL_PROPOSAL_MAX
+                && repeated.toBytes().size() > bytesMax) {
+            throw Problem.of(
+                    ProblemType.BODY_TOO_LARGE,
+                    "/changes",
+                    "The comment and the stages are stored with every path. With " + changes.size()
+                            + " changes they may have " + bytesMax + " bytes together.");
+        }
+        ConfigProposer.Request release = ConfigResource.change(params, changes, Conditions.of(request), comment)
+                .onlyIf(unchanged);
+        return plan.map(release::inStages).orElse(release);
+    }
+}
