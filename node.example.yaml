@@ -94,6 +94,13 @@
   # A list, PARLEY_ACCESS_OPEN
   #open:
 
+#config:
+  # A file with the keys for the secrets of the configuration, one on each line, as openssl rand -base64 32
+  # prints them. All nodes need the same file. The first key seals, and every key opens. Without it the node can
+  # neither seal nor open secrets.
+  # A path, PARLEY_CONFIG_KEY_FILE
+  #key-file:
+
 #audit:
   # Which requests are written to <data>/audit/audit.log: changes of rights, configuration, processes, hooks and
   # members; all writes; or all. Refused ones always are. Without it: changes, and nothing while the cluster has

@@ -110,11 +110,21 @@ configuration:
   GET /v1/config/<path>:
     {id: getConfig, does: Read an entry, ask: /v1/config/db/pool, query: [read, revision, client], headers: [Prefer, Parley-Client], answer headers: [Parley-Create-Revision, Parley-Version, Preference-Applied], 200: json}
   GET /v1/config:
-    {id: listConfig, does: Read all entries with a prefix, ask: "/v1/config?prefix=db/", query: [prefix, as, client, revision, read], headers: [Parley-Client], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}}
+    {id: listConfig, does: Read all entries with a prefix, ask: "/v1/config?prefix=db/", query: [prefix, as, relative, client, revision, read], headers: [Parley-Client, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+  GET /v1/config-apps:
+    {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
+  GET /v1/config-apps/<application>:
+    {id: getApplicationConfig, does: Read the merged layers of an application, ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+  GET /spring/<application>/<profiles>:
+    {id: getSpringEnvironment, does: Read an application's layers as a Spring Cloud Config client does, ask: /spring/orders/prod, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency], 200: SpringEnvironment, 304: none}
+  GET /spring/<application>/<profiles>/<label>:
+    {id: getLabelledSpringEnvironment, does: Read an application's layers with the label main or master, ask: /spring/orders/prod/main, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency], 200: SpringEnvironment, 304: none}
+  POST /v1/config-seals:
+    {id: sealSecret, does: Seal a secret for a layer without storing it, query: [timeout], body: PlainSecret, example: {layer: orders/prod/, value: hunter2}, 200: SealedSecret}
   GET /v1/config-proposals/<id>:
     {id: getConfigProposal, does: Show a proposal and its votes, ask: /v1/config-proposals/1, query: [read], 200: Proposal}
   POST /v1/config-releases:
-    {id: releaseConfig, does: Change several entries at once, query: [change], body: Release, example: {changes: [{path: db/host, value: a}, {path: db/port, value: 5432}]}, 200: ConfigChanged, 202: ConfigChanged}
+    {id: releaseConfig, does: Change several entries at once, query: [change, dry_run], body: Release, example: {changes: [{path: db/host, value: a}, {path: db/port, value: 5432}]}, 200: ConfigChanged, 202: ConfigChanged}
   POST /v1/config-rollbacks:
     {id: rollBackConfig, does: Take entries back to a revision, query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
   GET /v1/config-history:
@@ -136,7 +146,7 @@ configuration:
   GET /v1/config-acks:
     {id: listConfigReports, does: List the reports, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
-    {id: beginRollout, does: Begin a roll-out, query: [quorum, timeout], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout, 201: Rollout}
+    {id: beginRollout, does: Begin a roll-out, query: [quorum, timeout, dry_run], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
   GET /v1/config-rollouts/<id>:
     {id: getRollout, does: Show a roll-out, ask: /v1/config-rollouts/1, query: [status, limit, read], 200: Rollout}
   GET /v1/config-rollouts:

@@ -28,7 +28,7 @@ parameters:
   after: [text, "Where to go on: next of the previous page, or a position"]
   all: [boolean, Everything]
   applied: [text, "How many members must have applied the change: none (default), majority or all"]
-  as: [text, "flat, tree, yaml, properties or env"]
+  as: [text, "The form of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, All values in Base64]
   before: [text, "Where to go on: next of the previous page, or a position"]
   category: [text, Only events of this category]
@@ -57,11 +57,14 @@ parameters:
   permission: [text, "For example: read key orders/*"]
   prefix: [text, Only what begins with this]
   prev: [boolean, Add the value before]
+  profiles: [text, "Up to 8 profiles, separated by commas; later ones win (default: default)"]
   quorum: [text, "The acks needed: majority (default), all or a number"]
+  relative: [boolean, "Leave out the prefix, and spell out lists and objects in properties and env"]
   reverse: [boolean, From the end]
   revision: [integer, The state at this revision]
   room: [text, The room to enter]
   scope: [text, "all (default) or local"]
+  secrets: [text, "sealed (default), or open to get secrets as plain text"]
   start: [text, The beginning of the range]
   state: [text, Only processes in this state]
   status: [text, Only reports with this status]
@@ -81,11 +84,12 @@ headers:
   Parley-Client: "Who reads the configuration, and its labels: web-17,zone=a"
   Parley-Fence: Do it only while this lock is held
   Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300)"
+  X-Config-Token: A token as Spring Cloud Config clients send it
 
 # Those in parentheses may be missing.
 answer headers:
   (Age): [integer, How many seconds old a stale state may be]
-  ETag: [text, "The revision that changed it last, in quotation marks"]
+  ETag: [text, "The revision that changed it last, or the digest of many configuration entries, in quotation marks"]
   (Idempotent-Replay): [boolean, This is the first answer to a repeated request]
   (Location): [text, The path of what was made]
   (Parley-Consistency): [text, linearizable or stale]
@@ -175,6 +179,12 @@ schemas:
   RolloutClients: {read: integer, applied: integer, rejected: integer, silent: integer}
   Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json]}
   ConfigValues: {"*": json}
+  Application: {name: text, profiles: [text]}
+  ApplicationList: {revision: integer, applications: [Application], (filtered): boolean}
+  SpringPropertySource: {name: text, source: ConfigValues}
+  SpringEnvironment: {name: text, profiles: [text], label: text or null, version: text, state: text or null, propertySources: [SpringPropertySource]}
+  PlainSecret: {layer: text, value: text}
+  SealedSecret: {sealed: text}
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince}
   Rollback: {(path): text, (prefix): text, revision: integer, (comment): text}
   ConfigDifference: {path: text, type: text, (from): json, (to): json}

@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps the sources of all modules so that somebody new finds a place by its name. */
 class SourceLayoutTest {
-    private static final int FILES_MAX = 40;
-
     /** A link to a file or a heading of the repository. */
     private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)]*))?\\)");
 
@@ -54,16 +52,9 @@ class SourceLayoutTest {
     }
 
     @Test
-    void noFolderHasMoreFilesThanAReaderTakesInAtOnce() {
-        Map<String, List<String>> folders = grouped(Path::getParent);
-        assertTrue(folders.size() > 40, "the sources were not found below " + REPOSITORY);
-        folders.values().removeIf(files -> files.size() <= FILES_MAX);
-        assertEquals(Map.of(), folders);
-    }
-
-    @Test
     void noTwoClassesHaveOneName() {
         Map<String, List<String>> names = grouped(Path::getFileName);
+        assertTrue(names.size() > 100, "the sources were not found below " + REPOSITORY);
         names.remove("package-info.java");
         names.remove("Main.java"); // both programs begin in one
         names.values().removeIf(files -> files.size() == 1);

@@ -13,6 +13,9 @@ import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
 import com.networknt.schema.resource.AllowSchemaLoader;
 import com.networknt.schema.serialization.JsonMapperFactory;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.coordination.secret.SealingFailure;
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Whether values of the configuration may be: by the JSON Schemas (draft 2020-12 unless they say otherwise) attached to
@@ -44,13 +48,15 @@ public final class ConfigChecker {
             .build();
 
     private final List<ConfigValidator> validators;
+    private final SealingKeys keys;
     private final JsonSchemaFactory schemas;
     private final Map<Bytes, JsonSchema> compiled = new ConcurrentHashMap<>();
 
     /** @param rule that is broken, as a sentence */
     public record Fault(Key path, String rule) {}
 
-    private ConfigChecker(List<ConfigValidator> validators) {
+    private ConfigChecker(List<ConfigValidator> validators, SealingKeys keys) {
+        this.keys = keys;
         this.validators = validators;
         this.schemas = JsonSchemaFactory.getInstance(
                 SpecVersion.VersionFlag.V202012,
@@ -59,14 +65,14 @@ public final class ConfigChecker {
     }
 
     /** With the validators that {@link ServiceLoader} finds. */
-    public static ConfigChecker withInstalledValidators() {
+    public static ConfigChecker withInstalledValidators(SealingKeys keys) {
         List<ConfigValidator> found = new ArrayList<>();
         ServiceLoader.load(ConfigValidator.class).forEach(found::add);
-        return with(found);
+        return with(found, keys);
     }
 
-    public static ConfigChecker with(List<ConfigValidator> validators) {
-        return new ConfigChecker(List.copyOf(validators));
+    public static ConfigChecker with(List<ConfigValidator> validators, SealingKeys keys) {
+        return new ConfigChecker(List.copyOf(validators), keys);
     }
 
     /** What is wrong with the changes, by the schemas as of a revision; at most a hundred faults. */
@@ -74,16 +80,46 @@ public final class ConfigChecker {
         List<Schema> attached = ConfigSchemas.all(view, revision);
         List<Fault> faults = new ArrayList<>();
         for (ConfigChange change : changes) {
-            change.json().ifPresent(json -> {
-                attached.stream()
-                        .filter(schema ->
-                                change.path().bytes().startsWith(schema.prefix().bytes()))
-                        .forEach(schema -> faults.addAll(faultsBy(schema.json(), change.path(), json)));
-                validators.forEach(validator -> reason(validator, change.path(), json)
-                        .ifPresent(rule -> faults.add(new Fault(change.path(), rule))));
-            });
+            change.json()
+                    .ifPresent(json -> faults.addAll(check(change.path(), json, value -> faults(attached, value))));
         }
         return List.copyOf(faults.subList(0, Math.min(faults.size(), FAULTS_MAX)));
+    }
+
+    /**
+     * A value to check.
+     *
+     * @param hasSecrets whether it contains opened secrets. The messages of schemas and validators may quote the value, and votes are stored
+     *     in the log, so the faults of such a value only name the rule
+     */
+    private record Checked(Key path, Bytes json, boolean hasSecrets) {}
+
+    /** Opens the secrets of a value and applies the rules to the result. A secret that cannot be opened is a fault. */
+    private List<Fault> check(Key path, Bytes json, Function<Checked, List<Fault>> rules) {
+        if (!SealedText.occursIn(json)) {
+            return rules.apply(new Checked(path, json, false));
+        }
+        try {
+            return rules.apply(new Checked(path, keys.open(path.toString(), json), true));
+        } catch (SealingFailure failure) {
+            return List.of(new Fault(path, failure.sentence()));
+        }
+    }
+
+    private List<Fault> faults(List<Schema> attached, Checked value) {
+        List<Fault> faults = new ArrayList<>();
+        attached.stream()
+                .filter(schema ->
+                        value.path().bytes().startsWith(schema.prefix().bytes()))
+                .forEach(schema -> faults.addAll(faultsBy(schema.json(), value)));
+        for (ConfigValidator validator : validators) {
+            reason(validator, value.path(), value.json())
+                    .map(rule -> value.hasSecrets()
+                            ? "Validator " + validator.getClass().getName() + " rejects the sealed value."
+                            : rule)
+                    .ifPresent(rule -> faults.add(new Fault(value.path(), rule)));
+        }
+        return faults;
     }
 
     private static Optional<String> reason(ConfigValidator validator, Key path, Bytes json) {
@@ -96,19 +132,28 @@ public final class ConfigChecker {
 
     /** What is wrong with a value by one schema. */
     public List<Fault> faultsBy(Bytes schema, Key path, Bytes json) {
+        return check(path, json, value -> faultsBy(schema, value));
+    }
+
+    private List<Fault> faultsBy(Bytes schema, Checked value) {
+        Key path = value.path();
         try {
             if (compiled.size() >= COMPILED_MAX) {
                 compiled.clear();
             }
             return compiled
                     .computeIfAbsent(schema, text -> schemas.getSchema(text.utf8(), SETTINGS))
-                    .validate(json.utf8(), InputFormat.JSON)
+                    .validate(value.json().utf8(), InputFormat.JSON)
                     .stream()
-                    .map(ValidationMessage::getMessage)
+                    .map(broken -> value.hasSecrets()
+                            ? "The sealed value breaks the schema's rule " + broken.getType() + " at "
+                                    + broken.getInstanceLocation() + "."
+                            : broken.getMessage())
                     .map(rule -> new Fault(path, rule))
                     .toList();
         } catch (RuntimeException unusable) {
-            return List.of(new Fault(path, "The schema cannot be used: " + reason(unusable) + "."));
+            String why = value.hasSecrets() ? " on the sealed value" : ": " + reason(unusable);
+            return List.of(new Fault(path, "The schema cannot be used" + why + "."));
         } catch (StackOverflowError tooDeep) {
             return List.of(
                     new Fault(path, "The value is too long or too deep for a pattern or a reference of the schema."));

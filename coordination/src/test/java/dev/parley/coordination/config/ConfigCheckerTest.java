@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ConfigCheckerTest {
     private static final Key PATH = Key.of("a");
 
-    private final ConfigChecker judge = ConfigChecker.with(List.of());
+    private final ConfigChecker judge = ConfigChecker.with(List.of(), SealingKeys.NONE);
 
     private List<String> rules(String schema, String json) {
         return judge.faultsBy(Bytes.utf8(schema), PATH, Bytes.utf8(json)).stream()

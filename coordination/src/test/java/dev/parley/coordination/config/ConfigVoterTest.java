@@ -9,6 +9,7 @@ import dev.parley.coordination.gossip.MeshConfig;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.Transport;
 import dev.parley.coordination.gossip.channel.Channels;
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose;
@@ -81,7 +82,7 @@ final class ConfigVoterTest {
         voters.add(ConfigVoter.start(
                 cluster.replica(node),
                 node,
-                ConfigChecker.with(List.of(validators)),
+                ConfigChecker.with(List.of(validators), SealingKeys.NONE),
                 () -> {
                     looks.incrementAndGet();
                     return nanos.get();

@@ -28,7 +28,10 @@ import dev.parley.http.api.cluster.QueueResource;
 import dev.parley.http.api.cluster.SnapshotResource;
 import dev.parley.http.api.cluster.StatusResource;
 import dev.parley.http.api.cluster.SystemResource;
+import dev.parley.http.api.config.ApplicationReads;
 import dev.parley.http.api.config.ConfigAckResource;
+import dev.parley.http.api.config.ConfigAppListResource;
+import dev.parley.http.api.config.ConfigAppResource;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigHistoryResource;
 import dev.parley.http.api.config.ConfigListResource;
@@ -37,6 +40,8 @@ import dev.parley.http.api.config.ConfigReleaseResource;
 import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.config.ConfigRolloutResource;
 import dev.parley.http.api.config.ConfigSchemaResource;
+import dev.parley.http.api.config.ConfigSealResource;
+import dev.parley.http.api.config.DigestReads;
 import dev.parley.http.api.console.ConsoleResource;
 import dev.parley.http.api.gossip.ChannelResource;
 import dev.parley.http.api.gossip.ChatPage;
@@ -73,6 +78,7 @@ import dev.parley.http.api.resource.LongPoll;
 import dev.parley.http.api.resource.PeerReads;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.spring.SpringResource;
 import dev.parley.http.api.watch.WatchResource;
 import dev.parley.http.api.watch.WatchService;
 import dev.parley.http.api.watch.WatcherRegistry;
@@ -110,7 +116,7 @@ public final class Routes {
         ProcessWait processWait = new ProcessWait(replica, nanos, stopping);
         LongPoll longPoll = new LongPoll(replica, nanos, stopping);
         WatchService watching = new WatchService(replica, watches, node.environment(), config.silenceMax());
-        ConfigChecker configChecker = ConfigChecker.withInstalledValidators();
+        ConfigChecker configChecker = ConfigChecker.withInstalledValidators(config.sealingKeys());
         var configProposer = new ConfigProposer(
                 replica,
                 configChecker,
@@ -126,6 +132,8 @@ public final class Routes {
                 .flatMap(resource -> resource.routes().stream())
                 .toList();
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
+        var digestReads = new DigestReads(replica, longPoll, clients);
+        var applicationReads = new ApplicationReads(digestReads, config.sealingKeys());
         List<Resource> resources = List.of(
                 new KeyResource(replica, longPoll),
                 new KeyListResource(replica, new RangeDelete(replica)),
@@ -177,7 +185,12 @@ public final class Routes {
                 new SystemResource(replica, members, board),
                 new ConfigResource(replica, configChanges, longPoll, clients),
                 new ConfigReleaseResource(replica, configChanges),
-                new ConfigListResource(replica, clients),
+                new ConfigListResource(replica, digestReads),
+                new ConfigAppListResource(replica),
+                new ConfigAppResource(applicationReads),
+                new SpringResource(applicationReads),
+                new ConfigSealResource(
+                        replica, config.sealingKeys(), node.environment().secrets()),
                 new ConfigHistoryResource(replica),
                 new ConfigProposalResource(replica),
                 new ConfigRolloutResource(replica, configChanges),

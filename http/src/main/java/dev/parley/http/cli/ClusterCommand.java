@@ -90,6 +90,9 @@ final class ClusterCommand implements Runnable {
         var layout = ClusterLayout.in(data, nodes, firstPort()).onFreePorts();
         Path secret = layout.secretFile(new SecureRandom());
         Map<String, String> all = new TreeMap<>(Map.of(Setting.LOGGING_FORMAT.key(), logFormat));
+        all.put(
+                Setting.CONFIG_KEY_FILE.key(),
+                ClusterLayout.sealingKeyFile(data, new SecureRandom()).toString());
         Optional<SecureNodes> security = secure ? Optional.of(SecureNodes.in(data)) : Optional.empty();
         security.map(SecureNodes::settings)
                 .ifPresent(told -> told.forEach((setting, value) -> all.put(setting.key(), value)));

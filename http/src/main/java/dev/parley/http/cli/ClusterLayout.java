@@ -1,5 +1,6 @@
 package dev.parley.http.cli;
 
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.node.FreePorts;
@@ -75,6 +76,15 @@ record ClusterLayout(Path data, int nodes, int port, List<Ports> zookeeper) {
         Path file = data.resolve("secret");
         if (!Files.exists(file)) {
             NodeIdentity.replace(file, NodeIdentity.newSecret(random) + "\n");
+        }
+        return file;
+    }
+
+    /** The file with the sealing key of the nodes that keep their data in a directory. The first start creates it. */
+    static Path sealingKeyFile(Path data, RandomGenerator random) {
+        Path file = data.resolve("config.key");
+        if (!Files.exists(file)) {
+            NodeIdentity.replace(file, SealingKeys.newKey(random) + "\n");
         }
         return file;
     }

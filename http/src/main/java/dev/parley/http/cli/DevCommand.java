@@ -11,8 +11,12 @@ import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.store.storage.DurableDirectories;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -65,6 +69,7 @@ final class DevCommand implements Runnable {
         Map<Setting, String> defaults = new EnumMap<>(DEFAULTS);
         Optional<SecureNodes> security = secure ? Optional.of(SecureNodes.in(dataDirectory())) : Optional.empty();
         security.map(SecureNodes::settings).ifPresent(defaults::putAll);
+        sealingKeyFile().ifPresent(file -> defaults.put(Setting.CONFIG_KEY_FILE, file.toString()));
         NodeConfig config = FreePorts.forOneNode(flags.sources(defaults, terminal.environment()));
         if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded
                 && embedded.peers().size() > 1) {
@@ -95,6 +100,21 @@ final class DevCommand implements Runnable {
                 .orElse(hints)
                 .forEach(terminal.out()::println);
         running.join();
+    }
+
+    /** A key in the data directory, unless the user has named a file. */
+    private Optional<Path> sealingKeyFile() {
+        if (flags.sources(DEFAULTS, terminal.environment()).isGiven(Setting.CONFIG_KEY_FILE)) {
+            return Optional.empty();
+        }
+        try {
+            Path data = dataDirectory();
+            DurableDirectories.create(data);
+            return Optional.of(ClusterLayout.sealingKeyFile(data, new SecureRandom()));
+        } catch (IOException | UncheckedIOException unusable) {
+            // The node fails on the same directory in a moment, and its message names the cause.
+            return Optional.empty();
+        }
     }
 
     /** Settings of TLS are left out here: they can be judged only with the certificates that will be made in this directory. */

@@ -60,6 +60,14 @@ public record Conditions(Match ifMatch, Match ifNoneMatch) {
                 || ifNoneMatch instanceof Match.Any && modRevision > 0;
     }
 
+    /** Whether {@code If-None-Match} names a tag that is not a revision, such as a digest. */
+    public static boolean isKnown(Request request, String tag) {
+        return tagList(request, "If-None-Match")
+                .filter(list -> list.equals("*")
+                        || new Tags("If-None-Match", list).parse(true).contains(tag))
+                .isPresent();
+    }
+
     public boolean hasIfNoneMatch() {
         return !(ifNoneMatch instanceof Match.Absent);
     }
@@ -73,12 +81,23 @@ public record Conditions(Match ifMatch, Match ifNoneMatch) {
     }
 
     private static Match parse(Request request, String header, boolean weakly) {
-        List<String> lines = request.headerLines(header);
-        if (lines.isEmpty()) {
+        Optional<String> list = tagList(request, header);
+        if (list.isEmpty()) {
             return new Match.Absent();
         }
-        String list = String.join(", ", lines).strip();
-        return list.equals("*") ? new Match.Any() : new Match.OneOf(new Tags(header, list).parse(weakly));
+        if (list.get().equals("*")) {
+            return new Match.Any();
+        }
+        List<String> tags = new Tags(header, list.get()).parse(weakly);
+        return new Match.OneOf(
+                tags.stream().flatMap(tag -> Numbers.parse(tag).stream()).toList());
+    }
+
+    private static Optional<String> tagList(Request request, String header) {
+        List<String> lines = request.headerLines(header);
+        return lines.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", ", lines).strip());
     }
 
     /** Reads a list of entity tags. */
@@ -92,15 +111,15 @@ public record Conditions(Match ifMatch, Match ifNoneMatch) {
             this.list = list;
         }
 
-        List<Long> parse(boolean weakly) {
-            List<Long> revisions = new ArrayList<>();
+        List<String> parse(boolean weakly) {
+            List<String> matching = new ArrayList<>();
             int tags = 0;
             for (skipSeparators(); at < list.length(); skipSeparators()) {
                 boolean weak = list.startsWith("W/", at);
                 at += weak ? 2 : 0;
                 String tag = opaque();
                 if (weakly || !weak) {
-                    revisionOf(tag).ifPresent(revisions::add);
+                    matching.add(tag);
                 }
                 if (++tags > Limits.TAGS_PER_CONDITION_MAX) {
                     throw malformed("has more than " + Limits.TAGS_PER_CONDITION_MAX + " tags");
@@ -110,11 +129,7 @@ public record Conditions(Match ifMatch, Match ifNoneMatch) {
             if (tags == 0) {
                 throw malformed("has no tag");
             }
-            return revisions;
-        }
-
-        private static Optional<Long> revisionOf(String tag) {
-            return Numbers.parse(tag);
+            return matching;
         }
 
         private String opaque() {

@@ -52,6 +52,7 @@ public enum ProblemType {
     TIMED_OUT(503, "timed-out", "The time given ran out"),
     STOPPING(503, "stopping", "The node is stopping"),
     TOO_FEW_VOTES(503, "too-few-votes", "Too few members voted in time"),
+    KEY_MISSING(503, "key-missing", "The node lacks the key for a secret"),
     BROKEN(503, "broken", "The node found an invariant broken"),
     DISK_FULL(507, "disk-full", "The disk is nearly full"),
     GUARDED(428, "guarded", "A guard asks for a fence"),

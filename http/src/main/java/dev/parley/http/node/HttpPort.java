@@ -41,6 +41,7 @@ record HttpPort(NodeConfig config, String version) {
                 .withEtcdPort(config.http().etcdPort())
                 .withHosts(hosts())
                 .withTls(cluster.tls())
+                .withSealingKeys(config.sealingKeys())
                 .withAdmission(new HttpConfig.Admission(
                         config.requiresClientCertificates(), config.http().opensMetrics()));
         try {

@@ -161,7 +161,7 @@ final class ReplicaAssembly {
         opened.own(ConfigVoter.start(
                 replica,
                 node,
-                ConfigChecker.withInstalledValidators(),
+                ConfigChecker.withInstalledValidators(config.sealingKeys()),
                 environment.nanos(),
                 new ConfigNotifier(gossip.forRequests().channels())));
         opened.own(EventPublisher.start(

@@ -30,6 +30,8 @@ import java.util.function.Supplier;
  * cluster enforces none, it costs a request nothing. Any thread.
  */
 public final class AccessControl implements Caller.Judge, AutoCloseable {
+    private static final String SPRING = "/spring/";
+
     private final AgreedRights rights;
     private final OpenRoutes openRoutes;
     private final Authenticator authenticator;
@@ -139,7 +141,10 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         String path = request.path();
         boolean changesRights = request.changes()
                 && (path.startsWith("/v1/access") || path.startsWith("/v3") && path.contains("/auth/"));
-        if (!changesRights && isOff()) {
+        // The permissions for layers depend on what a read finds, and opening a secret is audited even while rights are
+        // off.
+        boolean readsLayers = path.startsWith("/v1/config-apps/") || path.startsWith(SPRING);
+        if (!changesRights && !readsLayers && isOff()) {
             return Optional.empty();
         }
         Trail trail = new Trail(
@@ -178,9 +183,9 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         // Whoever asks whether the node lives must hear that, whatever else they show.
         boolean isHeldBack = route.isEmpty() || !openRoutes.isForEverybody(route.get());
         Optional<Proof> proof = proofOf(request, isHeldBack);
-        boolean shown = proof.isPresent() || request.hasHeader("Authorization");
+        boolean shown = proof.isPresent() || authorization(request).isPresent();
         if (shown && proof.isEmpty()) {
-            trail.by(authenticator.claimed(request.headerLines("Authorization").getFirst()));
+            trail.by(authenticator.claimed(authorization(request).orElseThrow()));
         }
         if (proof.isEmpty() && !isOpen && enforces()) {
             String detail = shown
@@ -241,7 +246,14 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     private Optional<Proof> proofOf(Request request, boolean isHeldBack) {
         return isOperator(request)
                 ? Optional.of(Proof.OPERATOR)
-                : first(request, "Authorization").flatMap(shown -> proofOf(shown, request.address(), isHeldBack));
+                : authorization(request).flatMap(shown -> proofOf(shown, request.address(), isHeldBack));
+    }
+
+    /** Clients of Spring Cloud Config send {@code spring.cloud.config.token} in a header of their own. */
+    private static Optional<String> authorization(Request request) {
+        return first(request, "Authorization").or(() -> first(request, "X-Config-Token")
+                .filter(token -> request.path().startsWith(SPRING))
+                .map(token -> "Bearer " + token));
     }
 
     private boolean isOperator(Request request) {

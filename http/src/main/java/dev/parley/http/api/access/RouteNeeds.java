@@ -45,9 +45,20 @@ final class RouteNeeds {
             case "/v1/config/<path>" -> List.of(Need.of(verb, AccessKind.CONFIG, PathKeys.ofPath(rest)));
             case "/v1/config-acks", "/v1/config-proposals/<id>", "/v1/config-schemas" ->
                 List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
-            case "/v1/config-releases",
+            // The permissions for layers depend on which of them have entries, so the handlers check them.
+            case "/v1/config-apps",
+                    "/v1/config-apps/<application>",
+                    "/spring/<application>/<profiles>",
+                    "/spring/<application>/<profiles>/<label>" ->
+                List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
+            // A dry run writes nothing. The paths in the body are checked when it is read.
+            case "/v1/config-releases", "/v1/config-rollouts" -> {
+                boolean dryRun = request.changes()
+                        && request.someParams(List.of("dry_run")).flag("dry_run");
+                yield List.of(new Need.Somewhere(dryRun ? Verb.READ : verb, AccessKind.CONFIG));
+            }
+            case "/v1/config-seals",
                     "/v1/config-rollbacks",
-                    "/v1/config-rollouts",
                     "/v1/config-rollouts/<id>",
                     "/v1/config-rollouts/<id>:pause",
                     "/v1/config-rollouts/<id>:continue",

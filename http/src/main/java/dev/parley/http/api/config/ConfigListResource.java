@@ -1,41 +1,38 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.answer.Compaction;
+import dev.parley.http.api.config.DigestReads.Content;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.view.ClusterState;
-import dev.parley.store.view.ConfigEntry;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** {@code /v1/config} and {@code /v1/config-diff}: all entries with a prefix, and what differs between two revisions. */
 public final class ConfigListResource implements Resource {
-    private static final int ANSWER_BYTES_MAX = 8 << 20;
-    private static final List<String> FORMS = List.of("flat", "tree", "yaml", "properties", "env");
-
     private final Replica replica;
-    private final ConfigClients clients;
+    private final DigestReads reads;
 
-    public ConfigListResource(Replica replica, ConfigClients clients) {
+    public ConfigListResource(Replica replica, DigestReads reads) {
         this.replica = replica;
-        this.clients = clients;
+        this.reads = reads;
     }
 
     @Override
@@ -51,59 +48,46 @@ public final class ConfigListResource implements Resource {
 
     private Answer list(Request request, String rest) {
         List<String> known = new ArrayList<>(ReadLevel.PARAMETERS);
-        known.addAll(List.of("prefix", "as", ConfigClients.PARAMETER));
+        known.addAll(List.of("prefix", "as", "relative", ConfigClients.PARAMETER));
         Params params = request.params(known);
-        String form = params.text("as").orElse("flat");
-        if (!FORMS.contains(form)) {
-            throw Problem.parameter("as", "as must be one of " + String.join(", ", FORMS) + ".");
+        ProgramForm form = ProgramForm.named(params.text("as").orElse("flat"))
+                .orElseThrow(() -> Problem.parameter("as", "as must be one of flat, tree, yaml, properties, env."));
+        if (params.flag("relative")) {
+            Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
+            return reads.serve(request, params, List.of(KeyRange.prefix(folder)), read -> relative(read, folder, form));
         }
-        try (OpenRead read = ReadLevel.of(params).open(clients.seenBy(request, params, replica))) {
-            return answer(read, form, entries(read, prefix(params)));
-        }
+        KeyRange range = prefix(params);
+        return reads.serve(request, params, List.of(range), read -> {
+            Map<String, Bytes> entries = entries(read, range);
+            return content(List.of(new Layer("", entries)), form, () -> ConfigForms.absolute(form, entries));
+        });
     }
 
-    private static Answer answer(OpenRead read, String form, Map<String, Bytes> entries) {
-        try {
-            return read.mark(
-                    switch (form) {
-                        case "flat" -> Answer.json(200, flat(entries));
-                        case "tree" -> Answer.json(200, ConfigForms.tree(entries));
-                        case "yaml" -> text("application/yaml", ConfigForms.yaml(entries));
-                        case "properties" -> text("text/plain; charset=utf-8", ConfigForms.properties(entries));
-                        default -> text("text/plain; charset=utf-8", ConfigForms.env(entries));
-                    });
-        } catch (Problem notInThisForm) {
-            throw read.mark(notInThisForm);
+    /** Paths are relative to a whole folder, so {@code shop} means {@code shop/} and does not match {@code shopping}. */
+    private static Bytes folder(Bytes prefix) {
+        if (prefix.size() == 0 || prefix.at(prefix.size() - 1) == '/' || prefix.size() > Key.SIZE_BYTES_MAX) {
+            return prefix;
         }
+        byte[] folder = Arrays.copyOf(prefix.unsafeArray(), prefix.size() + 1);
+        folder[prefix.size()] = '/';
+        return Bytes.wrap(folder);
     }
 
-    private static Answer text(String type, String text) {
-        return Answer.of(200).stored(type, text.getBytes(StandardCharsets.UTF_8));
+    private static Content relative(OpenRead read, Bytes folder, ProgramForm form) {
+        if (form == ProgramForm.PROPERTIES || form == ProgramForm.ENV) {
+            LayerReader.Merged merged = LayerReader.merge(read, List.of(folder));
+            return content(merged.layers(), form, () -> form.render(merged.config()));
+        }
+        Map<String, Bytes> entries = LayerReader.entries(read, KeyRange.prefix(folder), folder.size());
+        return content(List.of(new Layer("", entries)), form, () -> ConfigForms.relative(form, entries));
     }
 
-    private static JsonWriter flat(Map<String, Bytes> entries) {
-        JsonWriter json = new JsonWriter(1 << 10);
-        json.object();
-        entries.forEach((path, value) -> json.member(path).json(value.unsafeArray()));
-        return json.end();
+    private static Content content(List<Layer> layers, ProgramForm form, Supplier<byte[]> body) {
+        return new Content(layers, () -> Answer.of(200).stored(form.mediaType(), body.get()));
     }
 
     private static Map<String, Bytes> entries(OpenRead read, KeyRange range) {
-        Map<String, Bytes> entries = new TreeMap<>();
-        long[] bytes = {0};
-        read.scan(Keyspace.CONFIG, range, false, (path, live) -> {
-            Bytes json = ConfigEntry.of(live).json();
-            entries.put(path.toString(), json);
-            bytes[0] += path.bytes().size() + json.size();
-            return bytes[0] <= ANSWER_BYTES_MAX;
-        });
-        if (bytes[0] > ANSWER_BYTES_MAX) {
-            throw read.mark(Problem.of(
-                    ProblemType.ANSWER_TOO_LARGE,
-                    "prefix",
-                    "These entries have more than " + ANSWER_BYTES_MAX + " bytes; ask for a longer prefix."));
-        }
-        return entries;
+        return LayerReader.entries(read, range, 0);
     }
 
     // -- differences ----------------------------------------------------------------------------------------------
@@ -115,21 +99,10 @@ public final class ConfigListResource implements Resource {
             long from = params.number("from", 0, Numbers.MAX)
                     .orElseThrow(() -> Problem.parameter("from", "from is missing."));
             long to = params.number("to", 0, Numbers.MAX).orElse(read.revision());
-            Map<String, Bytes> before = entries(at(read, "from", from), range);
-            Map<String, Bytes> after = entries(at(read, "to", to), range);
+            Map<String, Bytes> before = ConfigReads.at(read, "from", from, past -> entries(past, range));
+            Map<String, Bytes> after = ConfigReads.at(read, "to", to, past -> entries(past, range));
             return read.mark(Answer.json(200, differences(from, to, before, after)));
         }
-    }
-
-    private static OpenRead at(OpenRead read, String field, long revision) {
-        long compacted = ClusterState.compactionRevision(read.view());
-        if (revision < compacted) {
-            throw read.mark(Compaction.problem(field, compacted));
-        }
-        if (revision > read.revision()) {
-            throw read.mark(Compaction.ahead(field, read.revision()));
-        }
-        return read.at(revision);
     }
 
     private static JsonWriter differences(long from, long to, Map<String, Bytes> before, Map<String, Bytes> after) {

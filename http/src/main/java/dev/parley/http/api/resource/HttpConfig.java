@@ -1,5 +1,6 @@
 package dev.parley.http.api.resource;
 
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.RequestLimits;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param hosts the names that clients may use for this node
  * @param tls empty: every port takes plain text only
  * @param admission what the operator demands of clients, or spares them
+ * @param sealingKeys seal and open the secrets of the configuration
  */
 public record HttpConfig(
         String address,
@@ -39,7 +41,8 @@ public record HttpConfig(
         Optional<Integer> etcdPort,
         Hosts hosts,
         Optional<NodeTls> tls,
-        Admission admission) {
+        Admission admission,
+        SealingKeys sealingKeys) {
     /**
      * Names of this node, beside those of the members and of this machine.
      *
@@ -84,39 +87,44 @@ public record HttpConfig(
                 Optional.empty(),
                 new Hosts(List.of(), true),
                 Optional.empty(),
-                new Admission(false, false));
+                new Admission(false, false),
+                SealingKeys.NONE);
     }
 
     public HttpConfig withLimits(RequestLimits other) {
-        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, admission);
+        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withSilenceMax(Duration other) {
-        return with(limits, other, hookHosts, heapBytes, etcdPort, hosts, tls, admission);
+        return with(limits, other, hookHosts, heapBytes, etcdPort, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withHookHosts(List<String> other) {
-        return with(limits, silenceMax, other, heapBytes, etcdPort, hosts, tls, admission);
+        return with(limits, silenceMax, other, heapBytes, etcdPort, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withHeapBytes(long other) {
-        return with(limits, silenceMax, hookHosts, other, etcdPort, hosts, tls, admission);
+        return with(limits, silenceMax, hookHosts, other, etcdPort, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withEtcdPort(Optional<Integer> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, other, hosts, tls, admission);
+        return with(limits, silenceMax, hookHosts, heapBytes, other, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withHosts(Hosts other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, tls, admission);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, tls, admission, sealingKeys);
     }
 
     public HttpConfig withTls(Optional<NodeTls> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, other, admission);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, other, admission, sealingKeys);
     }
 
     public HttpConfig withAdmission(Admission other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, other);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, other, sealingKeys);
+    }
+
+    public HttpConfig withSealingKeys(SealingKeys other) {
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, admission, other);
     }
 
     private HttpConfig with(
@@ -127,7 +135,8 @@ public record HttpConfig(
             Optional<Integer> newPort,
             Hosts newHosts,
             Optional<NodeTls> newTls,
-            Admission newAdmission) {
+            Admission newAdmission,
+            SealingKeys newKeys) {
         return new HttpConfig(
                 address,
                 port,
@@ -142,6 +151,7 @@ public record HttpConfig(
                 newPort,
                 newHosts,
                 newTls,
-                newAdmission);
+                newAdmission,
+                newKeys);
     }
 }

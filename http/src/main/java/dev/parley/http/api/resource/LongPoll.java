@@ -11,6 +11,11 @@ import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica;
 import java.io.EOFException;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -59,18 +64,46 @@ public final class LongPoll {
                 }
                 seen = read.revision();
             }
-            request.waits().during(() -> awaitChange(request, keyspace, key, seen, deadline));
+            request.waits().during(() -> awaitChange(request, keyspace, List.of(KeyRange.single(key)), seen, deadline));
+        }
+    }
+
+    /**
+     * Evaluates a read again after each change in the ranges, until it gives another status than 304 or {@code wait} has passed.
+     *
+     * @param ranges the keys whose change can alter the response
+     */
+    public Answer awaitModified(
+            Request request,
+            ReadLevel level,
+            Keyspace keyspace,
+            List<KeyRange> ranges,
+            Duration wait,
+            Function<OpenRead, Answer> evaluate) {
+        long deadline = nanos.getAsLong() + wait.toNanos();
+        while (true) {
+            long seen;
+            try (OpenRead read = level.open(replica)) {
+                Answer answer = answer(read, wait, evaluate);
+                if (answer.status() != 304 || stopping.getAsBoolean() || deadline - nanos.getAsLong() <= 0) {
+                    return answer;
+                }
+                seen = read.revision();
+            }
+            request.waits().during(() -> awaitChange(request, keyspace, ranges, seen, deadline));
         }
     }
 
     /** @return whether there may be one before the deadline */
-    private boolean awaitChange(Request request, Keyspace keyspace, Key key, long seen, long deadline) {
-        KeyRange range = KeyRange.single(key);
+    private boolean awaitChange(Request request, Keyspace keyspace, List<KeyRange> ranges, long seen, long deadline) {
+        long unchangedUpTo = seen;
         for (long left = deadline - nanos.getAsLong(); left > 0 && !stopping.getAsBoolean(); ) {
             Duration slice = Duration.ofNanos(Math.min(left, CHECK_EVERY.toNanos()));
-            if (replica.awaitChange(keyspace, range, seen, slice)) {
+            Replica.Change change = firstChange(keyspace, ranges, unchangedUpTo, slice);
+            if (change.found()) {
                 return true;
             }
+            unchangedUpTo = change.unchangedUpTo();
             if (request.isClientGone()) {
                 throw new Request.ClientGone(
                         new EOFException("the client closed the connection while it waited for a change"));
@@ -78,6 +111,27 @@ public final class LongPoll {
             left = deadline - nanos.getAsLong();
         }
         return false;
+    }
+
+    /** Waits until one of the ranges has changed, or all of them have timed out. */
+    private Replica.Change firstChange(Keyspace keyspace, List<KeyRange> ranges, long since, Duration timeout) {
+        CompletableFuture<Replica.Change> first = new CompletableFuture<>();
+        AtomicInteger waiting = new AtomicInteger(ranges.size());
+        AtomicLong unchangedUpTo = new AtomicLong(Long.MAX_VALUE);
+        for (KeyRange range : ranges) {
+            replica.awaitFirstChange(keyspace, range, since, timeout, change -> {
+                unchangedUpTo.accumulateAndGet(change.unchangedUpTo(), Math::min);
+                if (change.found()) {
+                    first.complete(new Replica.Change(true, since));
+                } else if (waiting.decrementAndGet() == 0) {
+                    first.complete(new Replica.Change(false, unchangedUpTo.get()));
+                }
+            });
+        }
+        // A replica whose thread is stuck must not hold the request beyond its deadline.
+        long limit = timeout.plus(CHECK_EVERY).toNanos();
+        return first.completeOnTimeout(new Replica.Change(false, since), limit, TimeUnit.NANOSECONDS)
+                .join();
     }
 
     private static Answer answer(OpenRead read, Duration wait, Function<OpenRead, Answer> evaluate) {

@@ -64,7 +64,28 @@ public final class Trail {
             isServed = true;
             isCovered = covered;
         }
-        if (covered && !log.hasRoom()) {
+        if (covered) {
+            requireRoom();
+        }
+    }
+
+    /**
+     * Has the request recorded at every audit level, because it discloses a secret.
+     *
+     * @throws Problem when the audit log is full and the node is set to refuse such requests
+     */
+    public void requireRecord() {
+        if (this == NONE) {
+            throw new IllegalStateException("a request that discloses a secret has no audit trail");
+        }
+        synchronized (this) {
+            isCovered = true;
+        }
+        requireRoom();
+    }
+
+    private void requireRoom() {
+        if (!log.hasRoom()) {
             throw Problem.of(
                     ProblemType.AUDIT_LOG_FULL,
                     "The node cannot write its audit log, and must not do what is not in it. Nothing was done.");

@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.message.RequestLimits;
 import java.nio.file.Path;
@@ -36,7 +37,8 @@ public record NodeConfig(
         Requests requests,
         ProcessSettings processes,
         LogSettings logging,
-        AuditSettings audit) {
+        AuditSettings audit,
+        SealingKeys sealingKeys) {
 
     public record Requests(int queueMax) {}
 
@@ -59,7 +61,8 @@ public record NodeConfig(
                 requests,
                 processes,
                 logging,
-                audit);
+                audit,
+                sealingKeys);
     }
 
     public boolean requiresClientCertificates() {
@@ -117,6 +120,7 @@ public record NodeConfig(
                 new Requests(sources.number(Setting.REQUESTS_QUEUE_MAX)),
                 ProcessSettings.from(sources, zookeeper.sessionTimeout()),
                 LogSettings.from(sources, data),
-                AuditSettings.from(sources));
+                AuditSettings.from(sources),
+                SealingSettings.from(sources));
     }
 }

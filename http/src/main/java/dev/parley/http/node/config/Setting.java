@@ -111,6 +111,13 @@ public enum Setting {
             "",
             "What this node serves without a token while rights are enforced, beside the probes. With metrics that is"
                     + " /metrics, which names no key, and then also answers while the node starts or is cut off."),
+    CONFIG_KEY_FILE(
+            "config.key-file",
+            SettingType.PATH,
+            "",
+            "A file with the keys for the secrets of the configuration, one on each line, as openssl rand -base64 32"
+                    + " prints them. All nodes need the same file. The first key seals, and every key opens. Without"
+                    + " it the node can neither seal nor open secrets."),
     AUDIT_LEVEL(
             "audit.level",
             SettingType.AUDIT_LEVEL,

@@ -8,7 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.message.Problem;
+import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.data.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -192,10 +193,10 @@ class ConfigFormsTest {
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 300; round++) {
             Map<String, JsonNode> entries = entries(random);
-            String yaml = ConfigForms.yaml(stored(entries));
+            String yaml = render(ProgramForm.YAML, stored(entries));
             Map<String, Map<String, Object>> read = new Yaml().load(yaml);
             Properties properties = new Properties();
-            String written = ConfigForms.properties(stored(entries));
+            String written = render(ProgramForm.PROPERTIES, stored(entries));
             properties.load(new ByteArrayInputStream(written.getBytes(StandardCharsets.UTF_8)));
             assertEquals(entries.size(), properties.size(), written);
             entries.forEach((path, value) -> {
@@ -215,7 +216,7 @@ class ConfigFormsTest {
     @ParameterizedTest
     @ValueSource(strings = {"1e3", "-2E-7", "15e299", "0e3"})
     void aNumberWithAnExponentIsOneForPyYamlToo(String json) {
-        String yaml = ConfigForms.yaml(Map.of("n", Bytes.utf8(json)));
+        String yaml = render(ProgramForm.YAML, Map.of("n", Bytes.utf8(json)));
         assertTrue(yaml.matches("\"n\": -?\\d+\\.\\d*E[-+]\\d+\n"), yaml);
     }
 
@@ -228,25 +229,29 @@ class ConfigFormsTest {
     })
     void twoPathsOfOneNameAreRefusedByName(String form, String first, String second, String name) {
         Map<String, Bytes> entries = new TreeMap<>(Map.of(first, Bytes.utf8("1"), second, Bytes.utf8("2")));
-        Problem refused = assertThrows(Problem.class, () -> {
+        UnrepresentableConfig refused = assertThrows(UnrepresentableConfig.class, () -> {
             if (form.equals("env")) {
-                ConfigForms.env(entries);
+                render(ProgramForm.ENV, entries);
             } else {
-                ConfigForms.properties(entries);
+                render(ProgramForm.PROPERTIES, entries);
             }
         });
         assertTrue(
-                refused.detail().contains(first)
-                        && refused.detail().contains(second)
-                        && refused.detail().contains(name),
-                refused::detail);
+                refused.sentence().contains(first)
+                        && refused.sentence().contains(second)
+                        && refused.sentence().contains(name),
+                refused::sentence);
     }
 
     @Test
     void aValueThatNoEnvironmentVariableCanHoldIsRefused() {
         Map<String, Bytes> entries = Map.of("a/b", Bytes.utf8("\"x\\u0000y\""));
-        assertTrue(assertThrows(Problem.class, () -> ConfigForms.env(entries))
-                .detail()
+        assertTrue(assertThrows(UnrepresentableConfig.class, () -> render(ProgramForm.ENV, entries))
+                .sentence()
                 .startsWith("a/b holds"));
+    }
+
+    private static String render(ProgramForm form, Map<String, Bytes> entries) {
+        return Bytes.wrap(ConfigForms.absolute(form, entries)).utf8();
     }
 }

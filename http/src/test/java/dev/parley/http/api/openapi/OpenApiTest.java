@@ -51,10 +51,16 @@ class OpenApiTest {
 
     /** What a cluster of one node in memory, to which no browser speaks, cannot do. */
     private static final Map<String, String> REFUSED = Map.of(
-            "GET /", "no-such-route",
-            "POST /v1/config-rollouts/<id>:abort", "superseded",
-            "POST /v1/processes/<name>:migrate", "process-immovable",
-            "DELETE /v1/members/<id>", "no-such-member");
+            "GET /",
+            "no-such-route",
+            "POST /v1/config-seals",
+            "key-missing",
+            "POST /v1/config-rollouts/<id>:abort",
+            "superseded",
+            "POST /v1/processes/<name>:migrate",
+            "process-immovable",
+            "DELETE /v1/members/<id>",
+            "no-such-member");
 
     /** Waits for a state on a disk, which there is not. */
     private static final String NEEDS_DISK = "GET /v1/backup";

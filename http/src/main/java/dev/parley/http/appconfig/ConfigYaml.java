@@ -1,4 +1,4 @@
-package dev.parley.http.api.config;
+package dev.parley.http.appconfig;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;

@@ -1,0 +1,80 @@
+package dev.parley.coordination.secret;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.store.data.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Finds sealed secrets in JSON values. A secret is a string {@code parley-sealed:1:<key id>:<base64url>} anywhere in a value. */
+public final class SealedText {
+    public static final String PREFIX = "parley-sealed:";
+
+    /** The largest secret, in bytes of UTF-8. */
+    public static final int SECRET_BYTES_MAX = 64 << 10;
+
+    /** Created on first use, because most commands only test strings and should not pay for a mapper. */
+    private static final class Json {
+        static final ObjectReader READER =
+                ExactNumbers.mapper(new JsonFactory()).build().reader();
+    }
+
+    private SealedText() {}
+
+    public static boolean isSealed(String text) {
+        return text.startsWith(PREFIX);
+    }
+
+    /** Whether the value is a sealed string or contains one at any depth. */
+    public static boolean occursIn(JsonNode value) {
+        return value.isTextual()
+                ? isSealed(value.textValue())
+                : value.valueStream().anyMatch(SealedText::occursIn);
+    }
+
+    /** @param json well-formed */
+    public static boolean occursIn(Bytes json) {
+        String text = json.utf8();
+        // An escape sequence could spell the prefix, so only a value with neither can skip the parser.
+        return (text.contains(PREFIX) || text.contains("\\u")) && occursIn(parse(json));
+    }
+
+    /** The layer to which the secrets of an entry are bound: the first two segments of its path. Empty when the path is in no layer. */
+    public static Optional<String> layerOf(String path) {
+        int second = path.indexOf('/', path.indexOf('/') + 1);
+        return second < 0 ? Optional.empty() : Optional.of(path.substring(0, second + 1));
+    }
+
+    /** The value with each sealed string replaced. @param json well-formed */
+    public static Bytes replace(Bytes json, UnaryOperator<String> replacement) {
+        return Bytes.utf8(replace(parse(json), replacement).toString());
+    }
+
+    private static JsonNode replace(JsonNode value, UnaryOperator<String> replacement) {
+        if (value instanceof ObjectNode object) {
+            object.properties().forEach(member -> member.setValue(replace(member.getValue(), replacement)));
+        } else if (value instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, replace(array.get(i), replacement));
+            }
+        } else if (value.isTextual() && isSealed(value.textValue())) {
+            return TextNode.valueOf(replacement.apply(value.textValue()));
+        }
+        return value;
+    }
+
+    private static JsonNode parse(Bytes json) {
+        try {
+            return Json.READER.readTree(json.unsafeArray());
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
+    }
+}

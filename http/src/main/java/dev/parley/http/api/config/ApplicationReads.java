@@ -1,0 +1,120 @@
+package dev.parley.http.api.config;
+
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.coordination.secret.SealingFailure;
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.api.config.DigestReads.Content;
+import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.LayerStack;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.rollout.PathTrail;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Reads the layers of applications at one revision, for Parley's own route and for Spring's. It checks the caller's permissions layer by
+ * layer, and it is the only place that opens secrets for a client.
+ */
+public record ApplicationReads(DigestReads reads, SealingKeys keys) {
+    /** @param applications weakest first, without the shared one */
+    public record Query(List<String> applications, List<String> profiles, boolean opensSecrets) {}
+
+    /** @param response renders the layers; it gets them both as they are stored and merged */
+    public Answer serve(
+            Request request, Params params, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
+        List<Bytes> prefixes = LayerNames.prefixes(query.applications(), query.profiles()).stream()
+                .map(Bytes::utf8)
+                .toList();
+        // One range for each application, not for each layer, keeps a waiting client cheap. Other profiles wake it in
+        // vain, which is rare.
+        List<KeyRange> ranges = Stream.concat(Stream.of(LayerNames.SHARED), query.applications().stream())
+                .distinct()
+                .map(application -> range(application + "/"))
+                .toList();
+        Answer answer = reads.serve(request, params, ranges, read -> content(read, prefixes, query, response));
+        return query.opensSecrets() ? answer.header("Cache-Control", "no-store") : answer;
+    }
+
+    private Content content(
+            OpenRead read, List<Bytes> prefixes, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
+        Caller caller = Caller.current();
+        for (Bytes prefix : prefixes) {
+            Need need = Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(prefix));
+            if (!caller.may(need) && !isEmpty(read, KeyRange.prefix(prefix))) {
+                caller.require(need);
+            }
+        }
+        LayerReader.Merged stored = LayerReader.merge(read, prefixes);
+        // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
+        // revoked.
+        stored.layers().forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, range(layer.prefix()))));
+        List<Layer> withSecrets = stored.layers().stream()
+                .filter(layer -> query.opensSecrets()
+                        && layer.entries().values().stream().anyMatch(SealedText::occursIn))
+                .toList();
+        withSecrets.forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.SECRET, range(layer.prefix()))));
+        return new Content(stored.layers(), () -> {
+            if (withSecrets.isEmpty()) {
+                return response.apply(new LayerStack(read.revision(), stored.layers()), stored.config());
+            }
+            caller.trail().requireRecord();
+            List<Layer> opened = stored.layers().stream().map(this::open).toList();
+            return response.apply(new LayerStack(read.revision(), opened), MergedConfig.of(opened));
+        });
+    }
+
+    /**
+     * A layer that a roll-out is changing counts as not empty. Reading its entries instead would record a caller without permission as a
+     * reader of the roll-out, and that caller's silence could stop it.
+     */
+    private static boolean isEmpty(OpenRead read, KeyRange layer) {
+        boolean[] empty = {true};
+        long newest = read.view().position().revision();
+        read.view()
+                .scan(
+                        Keyspace.CONFIG_TRAIL,
+                        layer,
+                        newest,
+                        false,
+                        (path, trail) ->
+                                empty[0] = PathTrail.of(trail).running().isEmpty());
+        if (empty[0]) {
+            read.scan(Keyspace.CONFIG, layer, false, (path, entry) -> empty[0] = false);
+        }
+        return empty[0];
+    }
+
+    private Layer open(Layer layer) {
+        Map<String, Bytes> opened = new LinkedHashMap<>();
+        layer.entries().forEach((entry, json) -> {
+            String path = layer.prefix() + entry;
+            try {
+                opened.put(entry, SealedText.occursIn(json) ? keys.open(path, json) : json);
+            } catch (SealingFailure failure) {
+                throw Problem.of(ProblemType.KEY_MISSING, path + " cannot be opened. " + failure.sentence());
+            }
+        });
+        return new Layer(layer.prefix(), opened);
+    }
+
+    private static KeyRange range(String prefix) {
+        return KeyRange.prefix(Bytes.utf8(prefix));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.parley.http.api.config;
+
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.replica.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** {@code /v1/config-apps}: the applications and profiles that have entries and that the caller may read. */
+public final class ConfigAppListResource implements Resource {
+    private static final int SEEKS_MAX = 100_000;
+
+    private final Replica replica;
+
+    public ConfigAppListResource(Replica replica) {
+        this.replica = replica;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of("/v1/config-apps", true).on("GET", this::list));
+    }
+
+    private Answer list(Request request, String rest) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+            Caller caller = Caller.current();
+            Map<String, List<String>> applications = new TreeMap<>();
+            for (String layer : layers(read)) {
+                if (caller.may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer))))) {
+                    applications
+                            .computeIfAbsent(LayerNames.applicationOf(layer), absent -> new ArrayList<>())
+                            .add(LayerNames.profileOf(layer));
+                }
+            }
+            JsonWriter json = new JsonWriter(1 << 10);
+            json.object()
+                    .name("revision")
+                    .number(read.revision())
+                    .name("applications")
+                    .array();
+            applications.forEach((name, profiles) -> {
+                json.object().name("name").text(name).name("profiles").array();
+                profiles.forEach(json::text);
+                json.endArray().end();
+            });
+            caller.markFiltered(json.endArray(), AccessKind.CONFIG);
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+
+    /** Seeks from one layer to the next, so that the cost depends on the number of layers and not on their entries. */
+    private static List<String> layers(OpenRead read) {
+        List<String> layers = new ArrayList<>();
+        KeyRange remaining = KeyRange.ALL;
+        for (int seeks = 0; seeks < SEEKS_MAX; seeks++) {
+            List<Key> first = new ArrayList<>(1);
+            read.scan(Keyspace.CONFIG, remaining, false, (path, entry) -> !first.add(path));
+            if (first.isEmpty()) {
+                return layers;
+            }
+            Optional<String> prefix = SealedText.layerOf(first.getFirst().toString());
+            prefix.filter(LayerNames::isLayer).ifPresent(layers::add);
+            KeyRange passed = prefix.map(text -> KeyRange.prefix(Bytes.utf8(text)))
+                    .orElseGet(() -> KeyRange.single(first.getFirst()));
+            remaining = new KeyRange(passed.end().orElseThrow(), Optional.empty());
+        }
+        throw read.mark(Problem.of(
+                ProblemType.ANSWER_TOO_LARGE,
+                "The configuration has more than " + SEEKS_MAX + " layers and entries outside of layers."));
+    }
+}

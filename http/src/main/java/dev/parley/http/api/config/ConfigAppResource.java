@@ -1,0 +1,80 @@
+package dev.parley.http.api.config;
+
+import dev.parley.http.api.resource.ConfigClients;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.LayerStack;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.Property;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.Request;
+import dev.parley.http.message.ResourceNames;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** {@code /v1/config-apps/<application>}: the layers of an application and its profiles, read at one revision. */
+public final class ConfigAppResource implements Resource {
+    private static final List<String> PARAMETERS = Stream.concat(
+                    ReadLevel.PARAMETERS.stream(), Stream.of("profiles", "as", "secrets", ConfigClients.PARAMETER))
+            .toList();
+
+    private final ApplicationReads applications;
+
+    public ConfigAppResource(ApplicationReads applications) {
+        this.applications = applications;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of("/v1/config-apps/<application>", true).on("GET", this::get));
+    }
+
+    private Answer get(Request request, String rest) {
+        String application = ResourceNames.ofPath(rest);
+        Params params = request.params(PARAMETERS);
+        List<String> profiles = NameLists.profiles(
+                params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));
+        var query = new ApplicationReads.Query(List.of(application), profiles, opensSecrets(params));
+        return applications.serve(request, params, query, form(params.text("as").orElse("flat")));
+    }
+
+    private static boolean opensSecrets(Params params) {
+        return switch (params.text("secrets").orElse("sealed")) {
+            case "open" -> true;
+            case "sealed" -> false;
+            default -> throw Problem.parameter("secrets", "secrets must be open or sealed.");
+        };
+    }
+
+    private static BiFunction<LayerStack, MergedConfig, Answer> form(String name) {
+        return switch (name) {
+            case "layers" -> (stack, merged) -> Answer.of(200).body(Answer.JSON, stack.toJson());
+            case "explain" -> (stack, merged) -> Answer.json(200, explanation(stack.revision(), merged));
+            default -> {
+                ProgramForm form = ProgramForm.named(name)
+                        .orElseThrow(() -> Problem.parameter(
+                                "as", "as must be one of flat, tree, yaml, properties, env, layers, explain."));
+                yield (stack, merged) -> Answer.of(200).stored(form.mediaType(), form.render(merged));
+            }
+        };
+    }
+
+    private static JsonWriter explanation(long revision, MergedConfig merged) {
+        JsonWriter json = new JsonWriter(1 << 12);
+        json.object().name("revision").number(revision).name("values").array();
+        for (Property property : merged.properties()) {
+            json.object().name("name").text(property.name()).name("value").value(property.json());
+            json.name("path").text(property.source().path()).name("hides").array();
+            property.hidden().stream().map(Property.Source::path).distinct().forEach(json::text);
+            json.endArray().end();
+        }
+        return json.endArray().end();
+    }
+}

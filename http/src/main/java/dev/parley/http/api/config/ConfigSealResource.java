@@ -1,0 +1,100 @@
+package dev.parley.http.api.config;
+
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.coordination.secret.SealingFailure;
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.config.ConfigLevel;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.replica.Replica;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** {@code /v1/config-seals}: seals a secret for one layer. The request stores nothing. */
+public final class ConfigSealResource implements Resource {
+    /** JSON can spell each byte of the secret with six characters. */
+    private static final int BODY_BYTES_MAX = 6 * SealedText.SECRET_BYTES_MAX + (4 << 10);
+
+    private record Secret(String layer, String value) {}
+
+    private final Replica replica;
+    private final SealingKeys keys;
+    private final RandomGenerator nonces;
+
+    /** @param nonces cryptographically strong */
+    public ConfigSealResource(Replica replica, SealingKeys keys, RandomGenerator nonces) {
+        this.replica = replica;
+        this.keys = keys;
+        this.nonces = nonces;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of("/v1/config-seals", false).on("POST", this::seal));
+    }
+
+    private Answer seal(Request request, String rest) {
+        Duration timeout = request.onlyTimeout();
+        Secret secret = parse(request);
+        Caller.current().require(Need.of(Verb.WRITE, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(secret.layer()))));
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(replica)) {
+            if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
+                throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
+            }
+        }
+        try {
+            String sealed = keys.seal(secret.layer(), secret.value(), nonces);
+            return Answer.json(
+                    200,
+                    new JsonWriter(256).object().name("sealed").text(sealed).end());
+        } catch (SealingFailure noKey) {
+            throw Problem.of(ProblemType.KEY_MISSING, noKey.sentence());
+        }
+    }
+
+    private static Secret parse(Request request) {
+        try {
+            return JsonObject.read(request, request.body(BODY_BYTES_MAX), ConfigSealResource::secret);
+        } catch (Problem problem) {
+            // The parser quotes the text at which it stopped, and that text may be the secret.
+            throw problem.type() == ProblemType.MALFORMED_JSON
+                    ? Problem.of(
+                            ProblemType.MALFORMED_JSON,
+                            "The body must be a JSON object with the strings layer and value.")
+                    : problem;
+        }
+    }
+
+    private static Secret secret(JsonObject body) {
+        String layer = body.only(List.of("layer", "value")).requiredText("layer");
+        if (!LayerNames.isLayer(layer)) {
+            throw Problem.field(body.pointer("layer"), "layer must be <application>/<profile>/, such as orders/prod/.");
+        }
+        String value = body.requiredText("value");
+        if (Bytes.utf8(value).size() > SealedText.SECRET_BYTES_MAX) {
+            throw Problem.of(
+                    ProblemType.BODY_TOO_LARGE,
+                    body.pointer("value"),
+                    "A secret must have at most " + SealedText.SECRET_BYTES_MAX + " bytes.");
+        }
+        return new Secret(layer, value);
+    }
+}

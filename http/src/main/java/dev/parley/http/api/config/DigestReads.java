@@ -1,0 +1,85 @@
+package dev.parley.http.api.config;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import dev.parley.http.api.resource.ConfigClients;
+import dev.parley.http.api.resource.LongPoll;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Conditions;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Preferences;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Request;
+import dev.parley.store.data.BinaryWriter;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.replica.Replica;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Serves reads of many entries, with a long poll. Their {@code ETag} is a digest of the entries as the client sees them. The highest revision
+ * of the entries could not serve as a tag, because it does not rise when an entry is deleted.
+ */
+public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clients) {
+    private static final int DIGEST_DIGITS = 32;
+
+    /**
+     * What a read found.
+     *
+     * @param layers everything that the response depends on
+     * @param response called only when the client does not have these layers already
+     */
+    record Content(List<Layer> layers, Supplier<Answer> response) {}
+
+    /** @param ranges the paths whose change can alter the content */
+    Answer serve(Request request, Params params, List<KeyRange> ranges, Function<OpenRead, Content> content) {
+        ReadLevel level = ReadLevel.of(params);
+        Replica seen = clients.seenBy(request, params, replica);
+        Function<OpenRead, Answer> evaluate = read -> evaluate(request, read, content);
+        Optional<Duration> wait = Preferences.wait(request);
+        if (wait.isPresent()
+                && request.hasHeader("If-None-Match")
+                && level.revision().isEmpty()) {
+            return longPoll.on(seen).awaitModified(request, level, Keyspace.CONFIG, ranges, wait.get(), evaluate);
+        }
+        return ConfigReads.answer(level, seen, evaluate);
+    }
+
+    private static Answer evaluate(Request request, OpenRead read, Function<OpenRead, Content> reader) {
+        try {
+            Content content = reader.apply(read);
+            String digest = digest(content.layers());
+            Answer answer = Conditions.isKnown(request, digest)
+                    ? Answer.of(304)
+                    : content.response().get();
+            return read.mark(answer.header("ETag", '"' + digest + '"'));
+        } catch (UnrepresentableConfig refused) {
+            throw read.mark(
+                    refused.isTooLarge()
+                            ? Problem.of(ProblemType.ANSWER_TOO_LARGE, refused.sentence())
+                            : Problem.parameter("as", refused.sentence()));
+        }
+    }
+
+    private static String digest(List<Layer> layers) {
+        Hasher digest = Hashing.sha256().newHasher();
+        for (Layer layer : layers) {
+            // The lengths keep different contents from running together into the same bytes.
+            BinaryWriter out = new BinaryWriter(1 << 12)
+                    .text(layer.prefix())
+                    .i32(layer.entries().size());
+            layer.entries().forEach((path, json) -> out.text(path).longBytes(json));
+            digest.putBytes(out.toBytes().unsafeArray());
+        }
+        return digest.hash().toString().substring(0, DIGEST_DIGITS);
+    }
+}

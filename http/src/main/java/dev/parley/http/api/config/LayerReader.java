@@ -1,0 +1,91 @@
+package dev.parley.http.api.config;
+
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.view.ConfigEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads prefixes of the configuration from one snapshot, up to a limit on their total size. */
+final class LayerReader {
+    private static final int BYTES_MAX = 8 << 20;
+
+    /** @param layers those that have entries, weakest first */
+    record Merged(List<Layer> layers, MergedConfig config) {}
+
+    private record Entry(String path, Bytes json, long revision) {}
+
+    private final OpenRead read;
+    private long bytes;
+
+    private LayerReader(OpenRead read) {
+        this.read = read;
+    }
+
+    /** The entries of a range in the order of their paths. @param skipped how many leading bytes of each path to leave out */
+    static Map<String, Bytes> entries(OpenRead read, KeyRange range, int skipped) {
+        return toMap(new LayerReader(read).scan(range, skipped));
+    }
+
+    /**
+     * Merges the layers. When two entries of a layer have one name, the entry that was changed last wins. In all other cases the entries stay
+     * in the order of their paths, so that equal contents give an equal digest regardless of how they came about.
+     */
+    static Merged merge(OpenRead read, List<Bytes> prefixes) {
+        LayerReader reader = new LayerReader(read);
+        Map<String, List<Entry>> stored = new LinkedHashMap<>();
+        for (Bytes prefix : prefixes) {
+            List<Entry> entries = reader.scan(KeyRange.prefix(prefix), prefix.size());
+            if (!entries.isEmpty()) {
+                stored.put(prefix.utf8(), entries);
+            }
+        }
+        Merged byPath = merge(stored);
+        if (!byPath.config().dependsOnEntryOrder()) {
+            return byPath;
+        }
+        stored.values().forEach(entries -> entries.sort(Comparator.comparingLong(Entry::revision)));
+        return merge(stored);
+    }
+
+    private static Merged merge(Map<String, List<Entry>> stored) {
+        List<Layer> layers = new ArrayList<>();
+        stored.forEach((prefix, entries) -> layers.add(new Layer(prefix, toMap(entries))));
+        return new Merged(layers, MergedConfig.of(layers));
+    }
+
+    private static Map<String, Bytes> toMap(List<Entry> entries) {
+        Map<String, Bytes> byPath = LinkedHashMap.newLinkedHashMap(entries.size());
+        entries.forEach(entry -> byPath.put(entry.path(), entry.json()));
+        return byPath;
+    }
+
+    private List<Entry> scan(KeyRange range, int skipped) {
+        List<Entry> entries = new ArrayList<>();
+        read.scan(Keyspace.CONFIG, range, false, (key, live) -> {
+            Bytes path = key.bytes();
+            Bytes json = ConfigEntry.of(live).json();
+            String relative = new String(path.unsafeArray(), skipped, path.size() - skipped, StandardCharsets.UTF_8);
+            entries.add(new Entry(relative, json, live.modRevision()));
+            bytes += path.size() + json.size();
+            return bytes <= BYTES_MAX;
+        });
+        if (bytes > BYTES_MAX) {
+            throw read.mark(Problem.of(
+                    ProblemType.ANSWER_TOO_LARGE,
+                    "prefix",
+                    "These entries have more than " + BYTES_MAX + " bytes; ask for a longer prefix."));
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,17 @@
+package dev.parley.http.appconfig;
+
+import dev.parley.store.data.Bytes;
+import java.util.Collections;
+import java.util.Map;
+
+/**
+ * The entries below one prefix.
+ *
+ * @param prefix including its final slash
+ * @param entries JSON values by their path relative to the prefix. If two entries have the same name, the later one in iteration order wins
+ */
+public record Layer(String prefix, Map<String, Bytes> entries) {
+    public Layer {
+        entries = Collections.unmodifiableMap(entries);
+    }
+}

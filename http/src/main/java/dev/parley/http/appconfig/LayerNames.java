@@ -1,0 +1,67 @@
+package dev.parley.http.appconfig;
+
+import dev.parley.http.message.ResourceNames;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Names the layers of an application. A layer is the ordinary prefix {@code <application>/<profile>/}. */
+public final class LayerNames {
+    /** The application whose layers every application inherits. */
+    public static final String SHARED = "application";
+
+    /** The profile that is always active. */
+    public static final String BASE = "_base";
+
+    /** The profile that is active when a request names none, as in Spring. */
+    public static final String DEFAULT = "default";
+
+    public static final int PROFILES_MAX = 8;
+
+    /** The rule for the names of applications and profiles, worded to follow "must be". */
+    public static final String RULE =
+            "1 to 128 letters, digits, dots, dashes and underscores, starting with a letter or digit";
+
+    private LayerNames() {}
+
+    public static boolean isApplication(String name) {
+        return ResourceNames.isName(name);
+    }
+
+    public static boolean isProfile(String name) {
+        return name.equals(BASE) || ResourceNames.isName(name);
+    }
+
+    public static String prefix(String application, String profile) {
+        return application + "/" + profile + "/";
+    }
+
+    /** The prefixes of all layers, weakest first. A layer that is named twice keeps its first position. */
+    public static List<String> prefixes(List<String> applications, List<String> profiles) {
+        List<String> active = new ArrayList<>(List.of(BASE));
+        active.addAll(profiles);
+        Set<String> prefixes = new LinkedHashSet<>();
+        for (String profile : active) {
+            prefixes.add(prefix(SHARED, profile));
+            applications.forEach(application -> prefixes.add(prefix(application, profile)));
+        }
+        return List.copyOf(prefixes);
+    }
+
+    /** Whether the text is exactly the prefix of a layer, including the final slash. */
+    public static boolean isLayer(String prefix) {
+        String[] parts = prefix.split("/", -1);
+        return parts.length == 3 && isApplication(parts[0]) && isProfile(parts[1]) && parts[2].isEmpty();
+    }
+
+    /** @param layer the prefix of a layer */
+    public static String applicationOf(String layer) {
+        return layer.substring(0, layer.indexOf('/'));
+    }
+
+    /** @param layer the prefix of a layer */
+    public static String profileOf(String layer) {
+        return layer.substring(layer.indexOf('/') + 1, layer.length() - 1);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.parley.http.appconfig;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.store.data.Bytes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The layers of an application as they were at one revision. Its JSON is the form {@code as=layers}.
+ *
+ * @param layers those that have entries, weakest first
+ */
+public record LayerStack(long revision, List<Layer> layers) {
+    /** The reader of request bodies does not fit here, because a stack nests values that may already have the greatest allowed depth. */
+    private static final ObjectReader READER =
+            ExactNumbers.mapper(new JsonFactory()).build().reader();
+
+    public LayerStack {
+        layers = List.copyOf(layers);
+    }
+
+    /** @throws IOException when the bytes are not what {@link #toJson} writes */
+    public static LayerStack parse(byte[] json) throws IOException {
+        JsonNode root = READER.readTree(json);
+        if (!root.path("revision").isIntegralNumber() || !root.path("layers").isArray()) {
+            throw new IOException("the text has no revision or no layers");
+        }
+        List<Layer> layers = new ArrayList<>();
+        for (JsonNode layer : root.path("layers")) {
+            if (!layer.path("prefix").isTextual() || !layer.path("entries").isObject()) {
+                throw new IOException("a layer has no prefix or no entries");
+            }
+            Map<String, Bytes> entries = new LinkedHashMap<>();
+            layer.path("entries")
+                    .properties()
+                    .forEach(entry -> entries.put(
+                            entry.getKey(), Bytes.utf8(entry.getValue().toString())));
+            layers.add(new Layer(layer.path("prefix").textValue(), entries));
+        }
+        return new LayerStack(root.path("revision").longValue(), layers);
+    }
+
+    public byte[] toJson() {
+        JsonWriter json = new JsonWriter(1 << 12);
+        json.object().name("revision").number(revision).name("layers").array();
+        for (Layer layer : layers) {
+            json.object().name("prefix").text(layer.prefix()).name("entries").object();
+            layer.entries().forEach((path, value) -> json.member(path).value(value));
+            json.end().end();
+        }
+        return json.endArray().end().toBytes();
+    }
+}

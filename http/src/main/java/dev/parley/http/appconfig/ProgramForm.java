@@ -1,0 +1,50 @@
+package dev.parley.http.appconfig;
+
+import dev.parley.http.message.JsonWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The forms in which a program can read its configuration. */
+public enum ProgramForm {
+    FLAT("application/json"),
+    TREE("application/json"),
+    YAML("application/yaml"),
+    PROPERTIES("text/plain; charset=utf-8"),
+    ENV("text/plain; charset=utf-8");
+
+    private final String mediaType;
+
+    ProgramForm(String mediaType) {
+        this.mediaType = mediaType;
+    }
+
+    /** @param name a value of the parameter {@code as} */
+    public static Optional<ProgramForm> named(String name) {
+        return Arrays.stream(values())
+                .filter(form -> form.name().toLowerCase(Locale.ROOT).equals(name))
+                .findFirst();
+    }
+
+    public String mediaType() {
+        return mediaType;
+    }
+
+    /** @throws UnrepresentableConfig when this form cannot hold the configuration */
+    public byte[] render(MergedConfig config) {
+        return switch (this) {
+            case FLAT -> flat(config);
+            case TREE -> config.tree().json();
+            case YAML -> config.tree().yaml().getBytes(StandardCharsets.UTF_8);
+            case PROPERTIES -> LineForms.properties(config.scalars()).getBytes(StandardCharsets.UTF_8);
+            case ENV -> LineForms.env(config.scalars()).getBytes(StandardCharsets.UTF_8);
+        };
+    }
+
+    private static byte[] flat(MergedConfig config) {
+        JsonWriter json = new JsonWriter(1 << 12).object();
+        config.properties().forEach(property -> json.member(property.name()).value(property.json()));
+        return json.end().toBytes();
+    }
+}
