@@ -53,6 +53,8 @@
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.10</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <!-- ConsoleFile names this version, too. -->
+    <yaml-js.version>2.3.1</yaml-js.version>
     <!-- 3.9.3 loses data; the parent POM of 3.9.6 is missing from Maven Central. -->
     <zookeeper.version>3.9.5</zookeeper.version>
 
@@ -306,6 +308,11 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>axe-core</artifactId>
         <version>${axe.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>yaml</artifactId>
+        <version>${yaml-js.version}</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>

@@ -91,6 +91,11 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <!-- The YAML parser that the console serves to browsers. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>yaml</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>dev.parley</groupId>
@@ -231,6 +236,13 @@
                     <exclude>org/bouncycastle/openssl/**</exclude>
                     <exclude>META-INF/versions/*/org/bouncycastle/jcajce/provider/**</exclude>
                     <exclude>META-INF/versions/*/org/bouncycastle/jce/provider/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- The console serves the build for browsers; this is the one for Node.js. -->
+                <filter>
+                  <artifact>org.webjars.npm:yaml</artifact>
+                  <excludes>
+                    <exclude>META-INF/resources/webjars/yaml/*/dist/**</exclude>
                   </excludes>
                 </filter>
               </filters>
