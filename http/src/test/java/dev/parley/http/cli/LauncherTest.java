@@ -67,6 +67,36 @@ final class LauncherTest {
     }
 
     @Test
+    void theCommandChoosesTheFlagsAndItsArgumentsDoNot() throws Exception {
+        jar();
+        String quickCompiler = "-XX:TieredStopAtLevel=1";
+
+        assertFalse(words("", "node").contains(quickCompiler));
+        assertFalse(words("", "--endpoint", "a:1", "--json", "backup", "file").contains(quickCompiler));
+        assertFalse(words("", "audit", "verify").contains(quickCompiler));
+        assertTrue(words("", "kv", "put", "dev", "a node b").contains(quickCompiler));
+        assertTrue(words("", "-o", "node", "lock", "a", "--", "node", "server.js").contains(quickCompiler));
+        List<String> run = words("", "run", "orders", "--profile", "dev", "--", "node", "server.js");
+        assertTrue(run.contains(quickCompiler) && run.contains("-Xms4m"), run.toString());
+    }
+
+    @Test
+    void runKeepsTheProgramsJavaOptionsAwayFromItsOwnJvm() throws Exception {
+        jar();
+        Path home = jdk("21.0.1");
+        executable(home.resolve("bin/java"), "#!/bin/sh\nenv\n");
+        String agent = "JAVA_TOOL_OPTIONS=-javaagent:a.jar";
+
+        List<String> variables = run(
+                0,
+                Map.of("PARLEY_JAVA_HOME", home.toString(), "JAVA_TOOL_OPTIONS", "-javaagent:a.jar", "LC_ALL", "C"),
+                "run");
+
+        assertFalse(variables.contains(agent));
+        assertTrue(variables.containsAll(List.of("PARLEY_SAVED_" + agent, "PARLEY_SAVED_LC_ALL=C")));
+    }
+
+    @Test
     void aCopyOfWhatIsBuiltIsNotBuiltAgainAndAChangeIs() throws Exception {
         Path source =
                 Files.createDirectories(directory.resolve("store/src/main")).resolve("A.java");
@@ -209,7 +239,10 @@ final class LauncherTest {
 
     private Process start(Map<String, String> environment, String... words) throws IOException {
         Path script = directory.resolve("parley");
-        executable(script, Files.readString(Path.of("..", "parley")));
+        // Writing it again would truncate it under a shell that is still reading it.
+        if (!Files.exists(script)) {
+            executable(script, Files.readString(Path.of("..", "parley")));
+        }
         var command = new java.util.ArrayList<>(asUser);
         command.add(script.toString());
         command.addAll(List.of(words));
