@@ -6,13 +6,12 @@ import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.HostName;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.node.config.Units;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -141,12 +140,7 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
 
     /** For people who look who holds a lock. */
     private static String owner() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip() + "/"
-                    + ProcessHandle.current().pid();
-        } catch (IOException otherSystem) {
-            return "parley/" + ProcessHandle.current().pid();
-        }
+        return HostName.read().orElse("parley") + "/" + ProcessHandle.current().pid();
     }
 
     /** @param released counted down when nothing is left to be done after the program */

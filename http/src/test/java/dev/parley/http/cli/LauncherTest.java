@@ -75,7 +75,8 @@ final class LauncherTest {
         assertFalse(words("", "--endpoint", "a:1", "--json", "backup", "file").contains(quickCompiler));
         assertFalse(words("", "audit", "verify").contains(quickCompiler));
         assertTrue(words("", "kv", "put", "dev", "a node b").contains(quickCompiler));
-        assertTrue(words("", "-o", "node", "lock", "a", "--", "node", "server.js").contains(quickCompiler));
+        assertTrue(
+                words("", "-o", "node", "lock", "a", "--", "node", "server.js").contains(quickCompiler));
         List<String> run = words("", "run", "orders", "--profile", "dev", "--", "node", "server.js");
         assertTrue(run.contains(quickCompiler) && run.contains("-Xms4m"), run.toString());
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -56,13 +57,51 @@ public final class ProcessGroup {
         }
     }
 
+    /** Sends a signal, such as {@code TERM}, to the whole group. */
+    public void signal(String name) {
+        send(name, -leader);
+    }
+
+    /** Sends a signal to the group's first process only. */
+    public void signalLeader(String name) {
+        send(name, leader);
+    }
+
+    /** Waits until no process of the group is running, or the timeout has passed. */
+    public void awaitEnd(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (isRunning()
+                && deadline - System.nanoTime() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            pause();
+        }
+    }
+
+    private boolean isRunning() {
+        return isRunningMember(leader)
+                || ProcessHandle.allProcesses().anyMatch(process -> isRunningMember(process.pid()));
+    }
+
+    /** A zombie does not count: in a container without an init process, nobody reaps it. */
+    private boolean isRunningMember(long pid) {
+        try {
+            String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"), StandardCharsets.ISO_8859_1);
+            // The state, the parent and the group follow the name, which is in parentheses and may contain any
+            // character.
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 4);
+            return fields.length == 4 && !fields[0].equals("Z") && fields[2].equals(Long.toString(leader));
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
     /** A shell's built-in, because not every machine has kill as a program; its arguments are ours. */
-    private void signal(String name) {
+    private void send(String name, long target) {
         if (leader <= 1) {
             return;
         }
         try {
-            new ProcessBuilder("sh", "-c", "kill -s \"$0\" -- \"-$1\" 2>/dev/null", name, Long.toString(leader))
+            new ProcessBuilder("sh", "-c", "kill -s \"$0\" -- \"$1\" 2>/dev/null", name, Long.toString(target))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start()

@@ -25,7 +25,7 @@ public final class CommandHelp {
 
     private static final List<Group> GROUPS = List.of(
             new Group("Run nodes", "dev", "cluster", "node"),
-            new Group("Use the store", "kv", "config", "lock", "process"),
+            new Group("Use the store", "kv", "config", "run", "lock", "process"),
             new Group("See how it is", "status", "doctor", "members", "verify", "prove", "bench"),
             new Group(
                     "Decide who may do what",

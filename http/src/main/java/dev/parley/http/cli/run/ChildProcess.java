@@ -1,0 +1,159 @@
+package dev.parley.http.cli.run;
+
+import dev.parley.coordination.process.guard.ProcessGroup;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The program, or one of its commands, in a process group of its own that cannot outlive {@code run}.
+ *
+ * <p>A watchdog holds the reading end of a pipe from this JVM. The kernel closes the pipe when the JVM dies, even by SIGKILL, and the
+ * watchdog then kills the group. The {@link dev.parley.coordination.process.guard.Guard} of a node does the same, but it is a second JVM,
+ * which would double the memory that {@code run} needs; the watchdog is a shell.
+ */
+final class ChildProcess implements AutoCloseable {
+    /**
+     * Reads the id of the group, then one more line that dismisses it. The search for the mark finds processes that left the group, and a
+     * child whose id the JVM had no time to send.
+     */
+    private static final String WATCHDOG = """
+            trap '' HUP INT TERM
+            read -r group && read -r dismissed && exit
+            if [ -n "$group" ]; then kill -s KILL -- "-$group" "$group"; else sleep 1; fi
+            for file in $(grep -lzxF "$1" /proc/[0-9]*/environ); do
+              file=${file%/environ}
+              kill -s KILL "${file#/proc/}"
+            done
+            """;
+
+    private final Process process;
+    private final Process watchdog;
+    private final ProcessGroup group;
+    private final CompletableFuture<Process> exit;
+
+    private ChildProcess(Process process, Process watchdog, String mark) {
+        this.process = process;
+        this.watchdog = watchdog;
+        this.group = new ProcessGroup(process.pid(), mark, Optional.empty());
+        this.exit = process.onExit();
+    }
+
+    /** The encoding in which Java passes variables to a child. It follows the locale. */
+    static Charset environmentCharset() {
+        return Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
+    }
+
+    /** Starts a program that has the standard streams of {@code run}. */
+    static ChildProcess program(List<String> words, Map<String, String> environment) throws IOException {
+        return start(words, environment, Redirect.INHERIT);
+    }
+
+    /** Starts a shell command. It has no standard input, which belongs to the program. */
+    static ChildProcess shellCommand(String command, Map<String, String> environment) throws IOException {
+        return start(List.of("/bin/sh", "-c", command), environment, Redirect.from(new File("/dev/null")));
+    }
+
+    private static ChildProcess start(List<String> words, Map<String, String> environment, Redirect input)
+            throws IOException {
+        String mark = UUID.randomUUID().toString();
+        List<String> inNewSession = new ArrayList<>(List.of("setsid"));
+        inNewSession.addAll(words);
+        var builder = new ProcessBuilder(inNewSession).inheritIO().redirectInput(input);
+        setEnvironment(builder.environment(), environment);
+        builder.environment().put(ProcessGroup.MARK, mark);
+
+        Process watchdog = startWatchdog(mark);
+        try {
+            var child = new ChildProcess(builder.start(), watchdog, mark);
+            child.tellWatchdog(Long.toString(child.process.pid()));
+            return child;
+        } catch (IOException notStarted) {
+            watchdog.destroyForcibly();
+            throw notStarted;
+        }
+    }
+
+    /** Leaves inherited variables untouched, because writing one again would lose its bytes that are not valid in the locale. */
+    private static void setEnvironment(Map<String, String> inherited, Map<String, String> wanted) {
+        inherited.keySet().retainAll(wanted.keySet());
+        wanted.forEach((name, value) -> {
+            String former = System.getenv(name);
+            if (former == null || !(former.equals(value) || former.contains("\uFFFD"))) {
+                inherited.put(name, value);
+            }
+        });
+    }
+
+    private static Process startWatchdog(String mark) {
+        var builder = new ProcessBuilder(
+                        "setsid", "sh", "-c", WATCHDOG, "parley-watchdog", ProcessGroup.MARK + "=" + mark)
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.DISCARD);
+        // With the mark of an outer supervisor, the watchdog would be killed together with this JVM.
+        builder.environment().remove(ProcessGroup.MARK);
+        try {
+            return builder.start();
+        } catch (IOException missing) {
+            throw new CommandFailure(ExitCode.FAILED, "run needs Linux, with sh and setsid: " + missing.getMessage());
+        }
+    }
+
+    private void tellWatchdog(String line) {
+        try {
+            OutputStream pipe = watchdog.getOutputStream();
+            pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+            pipe.flush();
+        } catch (IOException killed) {
+            // The child runs on without a watchdog, and close() still ends it.
+        }
+    }
+
+    /** Runs the action when the first process has ended. */
+    void whenExited(Runnable action) {
+        CompletableFuture<Void> unused = exit.thenRun(action);
+    }
+
+    boolean hasExited() {
+        return exit.isDone();
+    }
+
+    /** As a shell shows it: 128 and the signal's number for a process that a signal ended. */
+    int exitCode() {
+        return process.exitValue();
+    }
+
+    /** Signals the first process only: a server such as nginx tells its workers itself. */
+    void signal(String name) {
+        if (!hasExited()) {
+            group.signalLeader(name);
+        }
+    }
+
+    /** Signals the whole group, and waits until all of it has ended, since a wrapper may end before the server that it started. */
+    void stop(String signal, Duration timeout) {
+        group.signal(signal);
+        group.awaitEnd(timeout);
+    }
+
+    /** Kills whatever is left of the child. */
+    @Override
+    public void close() {
+        process.destroyForcibly();
+        group.kill();
+        exit.join();
+        tellWatchdog("dismissed");
+    }
+}

@@ -1,0 +1,57 @@
+package dev.parley.http.cli.run;
+
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.FileFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The last configuration that worked, stored as the node answered it, so that it is still usable when the options of {@code run} change. A
+ * cache that cannot be read or written is a warning, and never keeps the program from running.
+ */
+final class ConfigCacheFile {
+    private final Path file;
+    private final Consumer<String> log;
+
+    private ConfigCacheFile(Path file, Consumer<String> log) {
+        this.file = file;
+        this.log = log;
+    }
+
+    /** Creates the directory if it is missing. The file's name leaves out the client, since a container's host name changes. */
+    static ConfigCacheFile in(Path directory, RunOptions options, Consumer<String> log) {
+        try {
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } catch (IOException failure) {
+            log.accept("the cache's directory cannot be created: " + FileFailure.sentence(failure));
+        }
+        String name = options.application() + "@" + String.join(",", options.profiles()) + ".json";
+        return new ConfigCacheFile(directory.resolve(name), log);
+    }
+
+    Optional<ProgramConfig> load(Function<String, ProgramConfig> parser) {
+        try {
+            return Optional.of(parser.apply(Files.readString(file)));
+        } catch (NoSuchFileException firstStart) {
+            return Optional.empty();
+        } catch (IOException | CommandFailure unusable) {
+            log.accept("ignoring the cache " + file + ", which is damaged or unreadable");
+            return Optional.empty();
+        }
+    }
+
+    void save(ProgramConfig config) {
+        try {
+            PrivateFiles.replace(file, config.answer());
+        } catch (IOException failure) {
+            log.accept("the cache cannot be written: " + FileFailure.sentence(failure));
+        }
+    }
+}

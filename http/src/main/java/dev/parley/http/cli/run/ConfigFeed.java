@@ -1,0 +1,178 @@
+package dev.parley.http.cli.run;
+
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandFailure;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an application's layers in the background, and then each change of them by long polling. It never gives up. */
+final class ConfigFeed implements AutoCloseable {
+    /** How long the first start waits for a node before it uses the cache. */
+    static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration LONG_POLL = Duration.ofSeconds(30);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    /** Longer, because refusals are audited and take a person to resolve. */
+    private static final Duration REFUSAL_DELAY = Duration.ofSeconds(10);
+
+    private final ConfigNodes nodes;
+    private final RunOptions options;
+    private final Function<String, ProgramConfig> parser;
+    private final Wakeups wakeups;
+    private final Consumer<String> log;
+    private final Thread thread = Thread.ofPlatform().daemon().name("config").unstarted(this::follow);
+
+    private @Nullable ProgramConfig newest;
+    private @Nullable CommandFailure lastFailure;
+    private int failuresInARow;
+    private boolean isProgramStarted;
+
+    /** Of the feed's own thread; empty before the first answer. */
+    private String etag = "";
+
+    private Map<String, String> layers = Map.of();
+    private boolean hasAnswer;
+
+    /** @param parser throws {@link CommandFailure} for an answer that is not a node's */
+    ConfigFeed(
+            ConfigNodes nodes,
+            RunOptions options,
+            Function<String, ProgramConfig> parser,
+            Wakeups wakeups,
+            Consumer<String> log) {
+        this.nodes = nodes;
+        this.options = options;
+        this.parser = parser;
+        this.wakeups = wakeups;
+        this.log = log;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    synchronized boolean hasNews() {
+        return newest != null;
+    }
+
+    /** The newest read since the last call. */
+    synchronized Optional<ProgramConfig> take() {
+        Optional<ProgramConfig> taken = Optional.ofNullable(newest);
+        newest = null;
+        return taken;
+    }
+
+    /** The failure of the last request, if a node refused it. */
+    synchronized Optional<CommandFailure> refusal() {
+        return Optional.ofNullable(lastFailure).filter(failure -> !ConfigNodes.isTemporary(failure));
+    }
+
+    synchronized boolean haveAllNodesFailed() {
+        return failuresInARow >= nodes.count();
+    }
+
+    synchronized String outageCause() {
+        return lastFailure == null
+                ? "no node answered within " + START_TIMEOUT.toSeconds() + " s"
+                : String.valueOf(lastFailure.getMessage());
+    }
+
+    private void follow() {
+        try {
+            while (!(hasAnswer && options.once())) {
+                Thread.sleep(poll());
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** @return how long to wait before the next request */
+    private Duration poll() {
+        long began = System.nanoTime();
+        try {
+            NodeAnswer answer = request();
+            String newEtag = answer.header("ETag").orElse(etag);
+            Optional<ProgramConfig> changed = Optional.of(answer.text())
+                    .filter(text -> !text.isEmpty() || !hasAnswer) // 304 has no body
+                    .map(parser)
+                    .filter(config -> !hasAnswer
+                            || !newEtag.equals(etag)
+                            || !config.layers().equals(layers));
+            etag = newEtag;
+            changed.ifPresent(config -> layers = config.layers());
+            hasAnswer = true;
+            succeeded(changed);
+            // The delay keeps a proxy that does not pass on the long poll from causing a busy loop.
+            return changed.isPresent() ? Duration.ZERO : RETRY_DELAY.minusNanos(System.nanoTime() - began);
+        } catch (CommandFailure failure) {
+            return failed(failure);
+        } finally {
+            wakeups.wake();
+        }
+    }
+
+    private NodeAnswer request() {
+        Map<String, String> headers = new HashMap<>();
+        Duration timeout = REQUEST_TIMEOUT;
+        if (!etag.isEmpty()) {
+            headers.put("If-None-Match", etag);
+            if (!haveAllNodesFailed()) {
+                headers.put("Prefer", "wait=" + LONG_POLL.toSeconds());
+                timeout = timeout.plus(LONG_POLL);
+            }
+        } else if (options.cache().isPresent() && !haveAllNodesFailed()) {
+            // A node that hangs must leave the others their turn before the cache is used.
+            timeout = START_TIMEOUT.dividedBy(Math.min(nodes.count(), 5));
+        }
+        return nodes.ask("GET", path(), new byte[0], headers, timeout);
+    }
+
+    private String path() {
+        return "/v1/config-apps/" + Endpoint.encode(options.application()) + "?as=layers&secrets=open&profiles="
+                + Endpoint.encode(String.join(",", options.profiles())) + "&client="
+                + Endpoint.encode(options.client());
+    }
+
+    private synchronized void succeeded(Optional<ProgramConfig> changed) {
+        if (haveAllNodesFailed()) {
+            log.accept("the configuration can be read again");
+        }
+        failuresInARow = 0;
+        lastFailure = null;
+        changed.ifPresent(config -> newest = config);
+    }
+
+    private synchronized Duration failed(CommandFailure failure) {
+        boolean wasFailing = haveAllNodesFailed();
+        boolean isRefusal = !ConfigNodes.isTemporary(failure);
+        boolean isNewRefusal = isRefusal && refusal().isEmpty();
+        lastFailure = failure;
+        failuresInARow = isRefusal ? nodes.count() : Math.min(failuresInARow + 1, nodes.count());
+        if (isProgramStarted && (isNewRefusal || (!wasFailing && haveAllNodesFailed()))) {
+            log.accept("the program keeps its configuration, because changes cannot be read: " + failure.getMessage());
+        }
+        if (isRefusal) {
+            return REFUSAL_DELAY;
+        }
+        return haveAllNodesFailed() ? RETRY_DELAY.dividedBy(nodes.count()) : Duration.ZERO;
+    }
+
+    /** From now on failures are logged. Before, they decide how the program starts, and the caller says so. */
+    synchronized void programStarted() {
+        isProgramStarted = true;
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

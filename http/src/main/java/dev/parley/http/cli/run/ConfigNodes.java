@@ -1,0 +1,52 @@
+package dev.parley.http.cli.run;
+
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The nodes that {@code run} talks to. Other commands begin with the first node for each request; {@code run} stays with a node that
+ * serves, because a first node that hangs would otherwise delay every change and every report. Thread-safe.
+ */
+final class ConfigNodes {
+    private final Terminal terminal;
+    private final List<NodeUrl> nodes;
+    private final AtomicInteger current = new AtomicInteger();
+
+    ConfigNodes(Terminal terminal, List<NodeUrl> nodes) {
+        this.terminal = terminal;
+        this.nodes = nodes;
+    }
+
+    int count() {
+        return nodes.size();
+    }
+
+    /** Asks one node. If it fails with {@link #isTemporary}, the next request goes to the next node. */
+    NodeAnswer ask(String method, String path, byte[] body, Map<String, String> headers, Duration timeout) {
+        int index = current.get();
+        try {
+            return Endpoint.at(nodes.get(index).toString()).ask(terminal, method, path, body, headers, timeout);
+        } catch (CommandFailure failure) {
+            if (isTemporary(failure)) {
+                current.compareAndSet(index, (index + 1) % nodes.size());
+            }
+            throw failure;
+        }
+    }
+
+    /** Whether the request could not be served, as opposed to being refused. A proxy's errors have their status only in the message. */
+    static boolean isTemporary(CommandFailure failure) {
+        return failure.exitCode() == ExitCode.UNAVAILABLE
+                || failure.status() >= 500
+                || failure.status() == 429
+                || String.valueOf(failure.getMessage()).matches("HTTP (5\\d\\d|429)");
+    }
+}

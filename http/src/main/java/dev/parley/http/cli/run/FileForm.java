@@ -1,0 +1,33 @@
+package dev.parley.http.cli.run;
+
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.ProgramForm;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Chooses the form of {@code --file} by the file's ending. */
+final class FileForm {
+    static final String ENDINGS = ".env, .properties, .json, .yml, .yaml or .conf";
+
+    private FileForm() {}
+
+    /** What writes the content of such a file; empty if the ending is unknown. */
+    static Optional<Function<MergedConfig, String>> of(Path file) {
+        String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+        return switch (name.substring(Math.max(name.lastIndexOf('.'), 0))) {
+            case ".env" -> text(ProgramForm.ENV);
+            case ".properties" -> text(ProgramForm.PROPERTIES);
+            case ".json" -> text(ProgramForm.TREE);
+            case ".yml", ".yaml" -> text(ProgramForm.YAML);
+            case ".conf" -> Optional.of(NginxDirectives::render);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Function<MergedConfig, String>> text(ProgramForm form) {
+        return Optional.of(config -> new String(form.render(config), StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,39 @@
+package dev.parley.http.cli.run;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Writes files that may hold opened secrets: only their owner can read them, and no reader sees half of one. */
+final class PrivateFiles {
+    private PrivateFiles() {}
+
+    /** Writes a hidden file beside {@code target}, with the same ending, by which programs recognise a format. */
+    static Path writeBeside(Path target, String content) throws IOException {
+        Path file = Files.createTempFile(
+                target.toAbsolutePath().getParent(),
+                ".",
+                "." + target.getFileName(),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try {
+            return Files.write(
+                    file, content.getBytes(StandardCharsets.UTF_8), StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+        } catch (IOException failure) {
+            Files.deleteIfExists(file);
+            throw failure;
+        }
+    }
+
+    static void replace(Path target, String content) throws IOException {
+        Path file = writeBeside(target, content);
+        try {
+            Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.parley.http.cli.run;
+
+import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.LayerStack;
+import dev.parley.http.appconfig.LineForms;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.store.merkle.Sha256;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Makes a {@link ProgramConfig} of an answer with {@code as=layers}. It is a pure function.
+ *
+ * @param presetVariables the names that the program has anyway, and that win over the layers
+ * @param charset in which variables are passed to a child
+ */
+record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Charset charset) {
+    /** Linux starts no program with a longer variable, counting its name, the equals sign and a final NUL. */
+    static final int VARIABLE_BYTES_MAX = 128 << 10;
+
+    /** @throws CommandFailure if the text is not such an answer */
+    ProgramConfig parse(String answer) {
+        LayerStack stack;
+        try {
+            stack = LayerStack.parse(answer.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException malformed) {
+            // The parser's message may quote a secret.
+            throw new CommandFailure(ExitCode.FAILED, "the answer has no layers; is it a Parley node that answers?");
+        }
+        Map<String, String> digests = new HashMap<>();
+        for (Layer layer : stack.layers()) {
+            Stream<String> entries = layer.entries().entrySet().stream()
+                    .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue().utf8()));
+            digests.put(layer.prefix(), digest(entries));
+        }
+        return new ProgramConfig(stack.revision(), Map.copyOf(digests), input(stack.layers()), answer);
+    }
+
+    private ProgramInput input(List<Layer> layers) {
+        try {
+            MergedConfig merged = MergedConfig.of(layers);
+            if (options.file().isPresent()) {
+                String file = FileForm.of(options.file().get()).orElseThrow().apply(merged);
+                return new ProgramInput(digest(Stream.of(file)), Map.of(), file, List.of(), Optional.empty());
+            }
+            return options.mode() == UpdateMode.RESTART ? variables(merged) : forProgramThatReadsItself(merged);
+        } catch (UnrepresentableConfig problem) {
+            return ProgramInput.unusable(problem.sentence());
+        }
+    }
+
+    /** Such a program sees every value, and only its commands get variables. Without --check, lacking those is no reason to reject. */
+    private ProgramInput forProgramThatReadsItself(MergedConfig merged) {
+        String digest = digest(Stream.of(new String(ProgramForm.FLAT.render(merged), StandardCharsets.UTF_8)));
+        try {
+            ProgramInput input = variables(merged);
+            return new ProgramInput(digest, input.variables(), "", input.warnings(), Optional.empty());
+        } catch (UnrepresentableConfig problem) {
+            if (options.check().isPresent()) {
+                throw problem;
+            }
+            String warning = "--reload and --ready get no variables: " + problem.sentence();
+            return new ProgramInput(digest, Map.of(), "", List.of(warning), Optional.empty());
+        }
+    }
+
+    private ProgramInput variables(MergedConfig merged) {
+        Map<String, String> variables = new TreeMap<>();
+        List<String> warnings = new ArrayList<>();
+        LineForms.variables(merged.scalars()).forEach((name, value) -> {
+            if (presetVariables.contains(name)) {
+                warnings.add(name + " is already set, which wins over its value in the configuration");
+            } else {
+                requirePassable(name, value);
+                variables.put(name, value);
+            }
+        });
+        String digest =
+                digest(variables.entrySet().stream().flatMap(each -> Stream.of(each.getKey(), each.getValue())));
+        return new ProgramInput(digest, variables, "", warnings, Optional.empty());
+    }
+
+    private void requirePassable(String name, String value) {
+        if (!charset.newEncoder().canEncode(value)) {
+            throw new UnrepresentableConfig(
+                    "The variable " + name + " has a character that the locale's encoding " + charset + " lacks.",
+                    false);
+        }
+        if ((name + "=" + value).getBytes(charset).length >= VARIABLE_BYTES_MAX) {
+            throw new UnrepresentableConfig("The variable " + name + " is larger than 128 KiB; use --file.", true);
+        }
+    }
+
+    private static String digest(Stream<String> parts) {
+        MessageDigest digest = Sha256.begin();
+        parts.forEach(part -> digest.update((part.length() + ":" + part).getBytes(StandardCharsets.UTF_8)));
+        return Sha256.hex(digest);
+    }
+}

@@ -1,0 +1,249 @@
+package dev.parley.http.cli.run;
+
+import dev.parley.http.cli.console.FileFailure;
+import dev.parley.http.cli.run.StepResult.ProgramEnded;
+import dev.parley.http.cli.run.StepResult.StepFailed;
+import dev.parley.http.node.config.Units;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs each {@link RunStep} on the real program. A step returns early once the program has ended or {@code run} was asked to stop. One
+ * thread calls all methods except {@link #signalReceived}.
+ */
+final class ProgramRunner implements AutoCloseable {
+    private static final Duration READY_INTERVAL = Duration.ofSeconds(1);
+    private static final int SIGNALLED = 128;
+
+    private final RunOptions options;
+    private final Map<String, String> environment;
+    private final Wakeups wakeups;
+
+    /** The exit codes of a program that a signal ended which was passed on during this step. */
+    private final Set<Integer> signalExitCodes = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable ChildProcess program;
+    private volatile @Nullable String stopSignal;
+
+    /** When the program was last started or reloaded, by {@link System#nanoTime}. */
+    private long configuredAt;
+
+    /** @param environment see {@link ProgramEnvironment} */
+    ProgramRunner(RunOptions options, Map<String, String> environment, Wakeups wakeups) {
+        this.options = options;
+        this.environment = environment;
+        this.wakeups = wakeups;
+    }
+
+    /** A signal to {@code run}. TERM and INT stop the program for good; the others are only passed on. */
+    void signalReceived(String name) {
+        ChildProcess running = program;
+        if (name.equals("TERM") || name.equals("INT")) {
+            stopSignal = name;
+            wakeups.wake();
+        } else if (running != null) {
+            signalExitCodes.add(exitCodeOf(name));
+            running.signal(name);
+        }
+    }
+
+    /** Whether the program has ended, or {@code run} was asked to stop. */
+    boolean isOver() {
+        ChildProcess running = program;
+        return stopSignal != null || (running != null && running.hasExited());
+    }
+
+    /** @return empty if a signal from outside ends the run, for which no configuration is to blame */
+    Optional<StepResult> perform(RunStep step, ProgramConfig config) throws InterruptedException {
+        if (stopSignal != null) {
+            return Optional.empty();
+        }
+        signalExitCodes.clear();
+        StepResult result =
+                switch (step) {
+                    case CHECK -> check(config);
+                    case SPLAY -> pause(randomUpTo(options.splay()));
+                    case INSTALL -> install(config);
+                    case STOP -> stop();
+                    case START -> start(config);
+                    case RELOAD -> reload(config);
+                    case VERIFY -> options.ready().isPresent() ? awaitReady(config) : pause(options.settle());
+                };
+        if (stopSignal != null) {
+            return Optional.empty();
+        }
+        ChildProcess running = program;
+        // An exit just after INSTALL or START is noticed by the step that follows.
+        if (running == null || !running.hasExited() || step == RunStep.INSTALL || step == RunStep.START) {
+            return Optional.of(result);
+        }
+        if (signalExitCodes.contains(running.exitCode())) {
+            return Optional.empty();
+        }
+        var ended = new ProgramEnded(running.exitCode(), exitReason(running.exitCode(), configuredAt));
+        stop();
+        return Optional.of(ended);
+    }
+
+    private StepResult check(ProgramConfig config) throws InterruptedException {
+        if (options.check().isEmpty()) {
+            return StepResult.SUCCEEDED;
+        }
+        Map<String, String> variables = withVariables(config);
+        if (options.file().isEmpty()) {
+            return runCommand("--check", options.check().get(), variables, options.readyTimeout());
+        }
+        try {
+            Path candidate = PrivateFiles.writeBeside(
+                    options.file().get(), config.input().file());
+            try {
+                variables.put(ProgramEnvironment.FILE, candidate.toString());
+                return runCommand("--check", options.check().get(), variables, options.readyTimeout());
+            } finally {
+                Files.deleteIfExists(candidate);
+            }
+        } catch (IOException failure) {
+            return new StepFailed("--file: " + FileFailure.sentence(failure));
+        }
+    }
+
+    private StepResult install(ProgramConfig config) {
+        try {
+            if (options.file().isPresent()) {
+                PrivateFiles.replace(options.file().get(), config.input().file());
+            }
+            return StepResult.SUCCEEDED;
+        } catch (IOException failure) {
+            return new StepFailed("--file: " + FileFailure.sentence(failure));
+        }
+    }
+
+    private StepResult start(ProgramConfig config) {
+        // Variables cannot be changed later, and would hide the newer values of a program that reloads.
+        Map<String, String> variables = options.mode() == UpdateMode.RESTART ? withVariables(config) : environment;
+        try {
+            ChildProcess started = ChildProcess.program(options.program(), variables);
+            configuredAt = System.nanoTime();
+            program = watched(started);
+            return StepResult.SUCCEEDED;
+        } catch (IOException failure) {
+            return new StepFailed("the program cannot be started: " + failure.getMessage());
+        }
+    }
+
+    private StepResult reload(ProgramConfig config) throws InterruptedException {
+        configuredAt = System.nanoTime();
+        if (options.reload().isPresent()) {
+            return runCommand("--reload", options.reload().get(), withVariables(config), options.readyTimeout());
+        }
+        ChildProcess running = program;
+        if (running != null) {
+            running.signal(options.signal().orElseThrow());
+        }
+        return StepResult.SUCCEEDED;
+    }
+
+    private StepResult awaitReady(ProgramConfig config) throws InterruptedException {
+        long deadline = System.nanoTime() + options.readyTimeout().toNanos();
+        // The first try waits too: at once it would only find the program as it was before a signal.
+        for (pause(READY_INTERVAL); !isOver(); pause(READY_INTERVAL)) {
+            Duration left = Duration.ofNanos(Math.max(deadline - System.nanoTime(), READY_INTERVAL.toNanos()));
+            StepResult result = runCommand("--ready", options.ready().orElseThrow(), withVariables(config), left);
+            if (!(result instanceof StepFailed failed)) {
+                return result;
+            }
+            if (System.nanoTime() - deadline >= 0) {
+                return new StepFailed(
+                        "not ready within " + Units.format(options.readyTimeout()) + "; " + failed.reason());
+            }
+        }
+        return new StepFailed("not ready");
+    }
+
+    private StepResult runCommand(String option, String command, Map<String, String> variables, Duration timeout)
+            throws InterruptedException {
+        long began = System.nanoTime();
+        try (ChildProcess child = watched(ChildProcess.shellCommand(command, variables))) {
+            await(child::hasExited, timeout);
+            if (!child.hasExited()) {
+                return new StepFailed(option + ": killed after " + secondsSince(began));
+            }
+            return child.exitCode() == 0
+                    ? StepResult.SUCCEEDED
+                    : new StepFailed(option + ": " + exitReason(child.exitCode(), began));
+        } catch (IOException failure) {
+            return new StepFailed(option + " cannot be started: " + failure.getMessage());
+        }
+    }
+
+    private StepResult pause(Duration duration) throws InterruptedException {
+        await(() -> false, duration);
+        return StepResult.SUCCEEDED;
+    }
+
+    private void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        wakeups.await(() -> isOver() || condition.getAsBoolean(), timeout);
+    }
+
+    private ChildProcess watched(ChildProcess child) {
+        child.whenExited(wakeups::wake);
+        return child;
+    }
+
+    private Map<String, String> withVariables(ProgramConfig config) {
+        Map<String, String> all = new HashMap<>(config.input().variables());
+        all.putAll(environment);
+        return all;
+    }
+
+    private StepResult stop() {
+        finish();
+        return StepResult.SUCCEEDED;
+    }
+
+    /** Stops what is left of the program, and returns its exit code, or that of the stop signal if there is no program. */
+    int finish() {
+        String signal = Optional.ofNullable(stopSignal).orElse("TERM");
+        ChildProcess running = program;
+        if (running == null) {
+            return exitCodeOf(signal);
+        }
+        try (running) {
+            running.stop(signal, options.stopTimeout());
+        }
+        program = null;
+        return running.exitCode();
+    }
+
+    @Override
+    public void close() {
+        finish();
+    }
+
+    private static int exitCodeOf(String signal) {
+        return SIGNALLED + PosixSignals.number(signal).orElseThrow();
+    }
+
+    private static Duration randomUpTo(Duration limit) {
+        return Duration.ofMillis(ThreadLocalRandom.current().nextLong(limit.toMillis() + 1));
+    }
+
+    private static String exitReason(int exitCode, long began) {
+        return "exit code " + exitCode + " after " + secondsSince(began);
+    }
+
+    private static String secondsSince(long began) {
+        return String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - began) / 1e9);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.parley.http.cli.run;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The validated options of {@link RunCommand}.
+ *
+ * @param client a name and its labels, with commas
+ * @param signal a name without SIG
+ */
+record RunOptions(
+        String application,
+        List<String> profiles,
+        String client,
+        List<String> program,
+        Optional<Path> file,
+        Optional<String> check,
+        Optional<String> reload,
+        Optional<String> signal,
+        Optional<String> ready,
+        Duration readyTimeout,
+        Duration settle,
+        Duration splay,
+        Duration stopTimeout,
+        Optional<Path> cache,
+        boolean once) {
+
+    UpdateMode mode() {
+        if (reload.isEmpty() && signal.isEmpty()) {
+            return UpdateMode.RESTART;
+        }
+        return file.isPresent() ? UpdateMode.RELOAD_FILE : UpdateMode.RELOAD_FROM_PARLEY;
+    }
+
+    String clientName() {
+        return client.split(",", 2)[0].strip();
+    }
+}

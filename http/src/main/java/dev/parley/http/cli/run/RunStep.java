@@ -1,0 +1,24 @@
+package dev.parley.http.cli.run;
+
+/** One step of giving the program a configuration. A step takes time, and ends with a {@link StepResult}. */
+enum RunStep {
+    /** Runs {@code --check}, if there is one. */
+    CHECK,
+
+    /** Waits for a random part of {@code --splay}. */
+    SPLAY,
+
+    /** Replaces {@code --file}, if there is one. */
+    INSTALL,
+
+    /** Stops the program, if it is running. */
+    STOP,
+
+    START,
+
+    /** Runs {@code --reload}, or sends {@code --signal}. */
+    RELOAD,
+
+    /** Waits until {@code --ready} succeeds, or until the program has lived for {@code --settle}. */
+    VERIFY
+}

@@ -1,0 +1,13 @@
+package dev.parley.http.cli.run;
+
+/** How a {@link RunStep} ended. Reasons are sent to the cluster, so they never contain a value or a program's output. */
+sealed interface StepResult {
+    StepResult SUCCEEDED = new StepSucceeded();
+
+    record StepSucceeded() implements StepResult {}
+
+    record StepFailed(String reason) implements StepResult {}
+
+    /** The program ended by itself during the step. */
+    record ProgramEnded(int exitCode, String reason) implements StepResult {}
+}

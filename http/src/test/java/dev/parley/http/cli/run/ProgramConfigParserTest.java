@@ -1,0 +1,132 @@
+package dev.parley.http.cli.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.cli.console.CommandFailure;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ProgramConfigParserTest {
+    @Test
+    void laterLayersWinAndVariablesThatAreSetWinOverAll() {
+        ProgramConfig config =
+                parse("", "{\"db/pool\":10,\"hosts\":[\"a\",\"$(b)\"]}", "{\"db.pool\":20,\"home\":\"x\"}");
+
+        assertEquals(
+                Map.of("DB_POOL", "20", "HOSTS_0", "a", "HOSTS_1", "$(b)"),
+                config.input().variables());
+        assertEquals(
+                List.of("HOME is already set, which wins over its value in the configuration"),
+                config.input().warnings());
+    }
+
+    @Test
+    void valuesThatALayerOrAVariableHidesChangeTheLayerButNotTheInput() {
+        ProgramConfig before = parse("", "{\"pool\":10,\"home\":\"x\"}", "{\"pool\":20}");
+        ProgramConfig after = parse("", "{\"pool\":11,\"home\":\"y\"}", "{\"pool\":20}");
+
+        assertEquals(Set.of("app/_base/"), after.layersChangedSince(before.layers()));
+        assertTrue(after.looksLike(before));
+        assertFalse(after.looksLike(parse("", "{}", "{\"pool\":21}")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        .env         | DB_POOL='20'\\n
+        a.PROPERTIES | db.pool=20\\n
+        a.json       | {"db":{"pool":20}}
+        a.yml        | "db":\\n  "pool": 20\\n
+        """)
+    void aFileHasTheFormOfItsEnding(String file, String content) {
+        ProgramInput input = parse("--file " + file, "{}", "{\"db/pool\":20}").input();
+
+        assertEquals(content.replace("\\n", "\n"), input.file());
+        assertEquals(Map.of(), input.variables());
+    }
+
+    @Test
+    void nginxGetsItsOwnDirectivesAndNoValueCanBeginAnother() {
+        ProgramConfig config = parse("--file a.conf", "{\"log/level\":1,\"nginx/expires\":\"1h\"}", """
+                {"nginx/gzip":true, "nginx/expires":null, "nginx/server_name":["a","b"], "nginx/root":"a\\\\\\"; deny all",
+                 "nginx/add_header":[["A",1],["B",""]]}""");
+
+        assertEquals("""
+                add_header A 1;
+                add_header B "";
+                gzip on;
+                root "a\\\\\\"; deny all";
+                server_name a b;
+                """, config.input().file());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                                   | {"a-b":"secret","a_b":"secret"} | would both be called A_B
+        --reload x --check x       | {"a-b":"secret","a_b":"secret"} | would both be called A_B
+                                   | {"a":"secret\\u0000"}           | NUL
+                                   | {"a":"secret\\u20ac"}           | encoding ISO-8859-1
+        --file a.conf              | {"nginx/a;b":"secret"}          | not the name of an nginx directive
+        --file a.conf              | {"nginx/a":[{"b":"secret"}]}    | an argument that nginx cannot read
+        """)
+    void aConfigurationWithoutAFormHasAProblemThatNamesNoValue(String options, String entries, String expected) {
+        String problem = parse(options == null ? "" : options, "{}", entries)
+                .input()
+                .problem()
+                .orElseThrow();
+
+        assertTrue(problem.contains(expected) && !problem.contains("secret"), problem);
+    }
+
+    @Test
+    void aProgramThatReadsItselfNeedsNoVariables() {
+        ProgramConfig config = parse("--reload x", "{}", "{\"a-b\":1,\"a_b\":2}");
+
+        assertEquals(Optional.empty(), config.input().problem());
+        assertEquals(1, config.input().warnings().size());
+        assertFalse(config.looksLike(parse("--reload x", "{}", "{\"a-b\":1,\"a_b\":3}")));
+    }
+
+    @Test
+    void aVariableMayBeAsLongAsLinuxAllows() {
+        String longest = "x".repeat(ProgramConfigParser.VARIABLE_BYTES_MAX - "A=\0".length());
+
+        assertEquals(
+                Optional.empty(),
+                parse("", "{}", "{\"a\":\"" + longest + "\"}").input().problem());
+        assertEquals(
+                Optional.of("The variable A is larger than 128 KiB; use --file."),
+                parse("", "{}", "{\"a\":\"x" + longest + "\"}").input().problem());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "<html>", "[]", "{\"revision\":1,\"layers\":[{\"prefix\":\"a/b/\",\"entries\":{\"a\":secret"
+            })
+    void anotherAnswerIsRefusedWithoutQuotingIt(String answer) {
+        assertEquals(
+                "the answer has no layers; is it a Parley node that answers?",
+                assertThrows(CommandFailure.class, () -> parser("").parse(answer))
+                        .getMessage());
+    }
+
+    private static ProgramConfig parse(String options, String base, String prod) {
+        return parser(options).parse("""
+                {"revision":5,"layers":[{"prefix":"app/_base/","entries":%s},{"prefix":"app/prod/","entries":%s}]}
+                """.formatted(base, prod));
+    }
+
+    private static ProgramConfigParser parser(String options) {
+        List<String> words = List.of(("app --client c " + options + " -- true").split(" +"));
+        return new ProgramConfigParser(TestRun.options(words), Set.of("HOME"), StandardCharsets.ISO_8859_1);
+    }
+}

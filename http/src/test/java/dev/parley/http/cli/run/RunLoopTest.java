@@ -1,0 +1,357 @@
+package dev.parley.http.cli.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.parley.http.TestPorts;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.TestServer;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
+import dev.parley.store.command.MemberCommand;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.Submission;
+import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.Leadership;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real programs under {@code run}, against a node in this JVM. Each test has an application of its own. */
+final class RunLoopTest {
+    /** Notes each start in a file named after its client, and cannot start with a pool of 5000. */
+    private static final String SERVER = """
+            cd "$DIR"; name=${PARLEY_CLIENT%%,*}
+            echo "$DB_POOL" >>"$name"
+            [ "$DB_POOL" != 5000 ] || exit 1
+            echo "$DB_POOL" >"$name.serves"
+            exec sleep 600""";
+
+    private static final String SERVES = "grep -qsx \"$DB_POOL\" \"$DIR/${PARLEY_CLIENT%%,*}.serves\"";
+
+    private static TestServer server;
+
+    @TempDir
+    Path directory;
+
+    private final List<AutoCloseable> running = new ArrayList<>();
+
+    @BeforeAll
+    static void startNode() {
+        server = TestServer.start();
+        await(() -> submit(new MemberCommand.ClaimLeadership("n1", new UUID(4, 4))), Outcome.Done.class::isInstance);
+        try (StateView view = server.node().replica().view().orElseThrow()) {
+            long epoch = Leadership.in(view).orElseThrow().epoch();
+            submit(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
+            submit(new LeaderCommand.Tick(epoch, System.currentTimeMillis()));
+        }
+    }
+
+    @AfterAll
+    static void stopNode() {
+        server.close();
+    }
+
+    @AfterEach
+    void stopPrograms() throws Exception {
+        for (AutoCloseable each : running) {
+            each.close();
+        }
+    }
+
+    @Test
+    void aFatalValueStopsItsRolloutAtTheFirstProgramWhichRecovers() throws Exception {
+        set("orders/_base/db/pool", "10");
+        set("orders/prod/db/pool", "20");
+        for (String client : List.of("web-1,zone=a", "web-2,zone=b", "web-3,zone=b")) {
+            runServer(node(), "orders", "--client", client, "--splay", "0s");
+        }
+        for (String client : List.of("web-1", "web-2", "web-3")) {
+            awaitReport(client, "orders/_base/", "applied", 0);
+            awaitReport(client, "orders/prod/", "applied", 0);
+        }
+
+        String otherLayer = beginRollout("orders/_base/db/pool", "11");
+        await(() -> server.get(otherLayer).json().toString(), json -> json.contains("\"status\":\"applied\""));
+        String fatal = beginRollout("orders/prod/db/pool", "5000");
+
+        JsonNode stopped =
+                await(() -> server.get(fatal).json(), json -> state(json).equals("stopped"));
+        String reason = stopped.path("reason").asText();
+        assertTrue(reason.matches("web-1 rejected it: exit code 1 after \\d+\\.\\d s"), reason);
+        awaitReport("web-1", "orders/prod/", "applied", 0);
+        await(() -> lines("web-1"), List.of("20", "5000", "20")::equals);
+        assertEquals(List.of("20"), lines("web-2"));
+        assertEquals(List.of("20"), lines("web-3"));
+        assertEquals("running", state(server.get(otherLayer).json()));
+    }
+
+    @Test
+    void theCacheStartsTheProgramDuringAnOutageAndRunCatchesUp() throws Exception {
+        String cache = fillCache("stock");
+        assertEquals("rw-------", permissions("cache/stock@prod.json"));
+        long revision = set("stock/prod/db/pool", "30");
+        int port = TestPorts.free(1);
+
+        TestRun run = runServer("127.0.0.1:" + port, "stock", "--client", "late", "--cache", cache, "--splay", "0s");
+        await(() -> lines("late"), List.of("20")::equals);
+        assertTrue(run.log.getFirst().startsWith("starting from the cache"), run.log.toString());
+        proxy(port, 0);
+
+        awaitReport("late", "stock/prod/", "applied", revision);
+        assertEquals(List.of("20", "30"), lines("late"));
+        assertTrue(lines("cache/stock@prod.json").getFirst().contains("\"db/pool\":30"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403})
+    void theCacheIsNotUsedAfterARefusal(int status) throws Exception {
+        String application = "refused" + status;
+        String cache = fillCache(application);
+        int port = TestPorts.free(2);
+        proxy(port, 502);
+        proxy(port + 1, status);
+
+        String nodes = "127.0.0.1:" + port + ",127.0.0.1:" + (port + 1);
+        TestRun run = runServer(nodes, application, "--client", "refused", "--cache", cache);
+
+        assertEquals(
+                "HTTP " + status,
+                assertThrows(CommandFailure.class, run::awaitExit).getMessage());
+        assertEquals(List.of(), lines("refused"));
+    }
+
+    @Test
+    void aDamagedCacheIsIgnoredAndReplaced() throws Exception {
+        Path file = Files.createDirectory(directory.resolve("cache")).resolve("damaged@prod.json");
+        Files.writeString(file, "{\"revision\":");
+
+        fillCache("damaged");
+
+        assertTrue(Files.readString(file).contains("\"db/pool\":20"));
+    }
+
+    @Test
+    void aFileIsCheckedBesideItsPlaceAndThenSignalled() throws Exception {
+        set("proxy/prod/port", "1");
+        String script = """
+                cd "$DIR"
+                load() { echo "$$ ${PORT:-none} $(cat "$PARLEY_FILE")" >>loads; cp "$PARLEY_FILE" loaded; }
+                trap load HUP; load
+                while :; do sleep 600 & wait; done""";
+        String check = "! grep -q bad \"$PARLEY_FILE\"";
+        String ready = "cmp -s \"$PARLEY_FILE\" \"$DIR/loaded\"";
+        String file = directory.resolve("app.env").toString();
+        run(
+                node(),
+                script,
+                "proxy",
+                "--client",
+                "p",
+                "--file",
+                file,
+                "--check",
+                check,
+                "--signal",
+                "HUP",
+                "--ready",
+                ready);
+        awaitReport("p", "proxy/prod/", "applied", 0);
+
+        JsonNode rejected = awaitReport("p", "proxy/prod/", "rejected", set("proxy/prod/port", "\"bad\""));
+        assertTrue(rejected.path("reason").asText().startsWith("--check: exit code 1 after "), rejected.toString());
+        assertEquals(List.of("PORT='1'"), lines("app.env"));
+        awaitReport("p", "proxy/prod/", "applied", set("proxy/prod/port", "2"));
+
+        String pid = lines("loads").getFirst().split(" ", 2)[0];
+        assertEquals(List.of(pid + " none PORT='1'", pid + " none PORT='2'"), lines("loads"));
+        assertEquals("rw-------", permissions("app.env"));
+        try (Stream<Path> files = Files.list(directory)) {
+            assertFalse(files.anyMatch(each -> each.getFileName().toString().startsWith(".")));
+        }
+    }
+
+    @Test
+    void aProgramThatReadsItselfGetsNoVariablesAndIsReloadedAgainWhenTheValueIsGone() throws Exception {
+        set("spring/prod/db/pool", "20");
+        String script = "echo \"${DB_POOL:-none}\" >>\"$DIR/starts\"; exec sleep 600";
+        String reload = "echo $DB_POOL >>\"$DIR/reloads\"; [ $DB_POOL != many ] || exit 22";
+        run(node(), script, "spring", "--client", "s", "--reload", reload, "--settle", "0s");
+        awaitReport("s", "spring/prod/", "applied", 0);
+
+        JsonNode rejected = awaitReport("s", "spring/prod/", "rejected", set("spring/prod/db/pool", "\"many\""));
+        awaitReport("s", "spring/prod/", "applied", set("spring/prod/db/pool", "20"));
+
+        assertTrue(rejected.path("reason").asText().startsWith("--reload: exit code 22 after "), rejected.toString());
+        assertEquals(List.of("many", "20"), lines("reloads"));
+        await(() -> lines("starts"), List.of("none")::equals);
+    }
+
+    @Test
+    void aCheckThatHangsAndAProgramThatNeverGetsReadyAreRejected() {
+        set("slow/prod/a", "1");
+        String sleep = "exec sleep 600";
+
+        TestRun hangs = run(node(), sleep, "slow", "--client", "h", "--check", sleep, "--ready-timeout", "100ms");
+        TestRun unready = run(node(), sleep, "slow", "--client", "u", "--ready", "false", "--ready-timeout", "100ms");
+
+        assertEquals(1, hangs.awaitExit());
+        assertEquals(1, unready.awaitExit());
+        assertTrue(awaitReport("h", "slow/prod/", "rejected", 0).toString().contains("--check: killed after "));
+        assertTrue(
+                awaitReport("u", "slow/prod/", "rejected", 0).toString().contains("not ready within 100ms; --ready"));
+    }
+
+    @Test
+    void aStopWaitsForTheWholeGroup() throws Exception {
+        // The wrapper ends at once on SIGTERM, and the server below it finishes its work only after that.
+        String script = """
+                cd "$DIR"
+                (trap 'while kill -0 $$; do sleep 0.05; done; sleep 0.3; echo drained >>state; exit' TERM
+                 echo up >state; while :; do sleep 0.05; done) &
+                wait""";
+        TestRun run = run(node(), script, "drain", "--client", "d", "--stop-timeout", "2m");
+        await(() -> lines("state"), List.of("up")::equals);
+
+        run.close();
+
+        assertEquals(List.of("up", "drained"), lines("state"));
+    }
+
+    @Test
+    void aProgramThatIgnoresTheStopIsKilledAndNothingIsRejected() {
+        set("stubborn/prod/a", "1");
+        String script = "trap '' TERM; echo up >\"$DIR/state\"; exec sleep 600";
+        TestRun run = run(node(), script, "stubborn", "--client", "k", "--stop-timeout", "100ms", "--settle", "10m");
+        await(() -> lines("state"), List.of("up")::equals);
+
+        run.close();
+
+        assertEquals(128 + 9, run.awaitExit());
+        assertTrue(server.get("/v1/config-acks?client=k").json().path("items").isEmpty());
+    }
+
+    /** Runs a short job with a pool of 20. */
+    private String fillCache(String application) {
+        set(application + "/prod/db/pool", "20");
+        String cache = directory.resolve("cache").toString();
+        assertEquals(
+                0,
+                run(node(), "exit 0", application, "--client", "job", "--cache", cache, "--once")
+                        .awaitExit());
+        return cache;
+    }
+
+    private TestRun runServer(String nodes, String application, String... options) {
+        String[] all =
+                Stream.concat(Stream.of("--ready", SERVES), Stream.of(options)).toArray(String[]::new);
+        return run(nodes, SERVER, application, all);
+    }
+
+    private TestRun run(String nodes, String script, String application, String... options) {
+        List<String> words = new ArrayList<>(List.of(application, "--profile", "prod"));
+        words.addAll(List.of(options));
+        var run = new TestRun(nodes, Map.of("DIR", directory.toString()), script, words);
+        running.add(run);
+        return run;
+    }
+
+    /** @param status of every answer, or 0 to pass requests on to the node, without their headers */
+    private void proxy(int port, int status) throws IOException {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+        proxy.createContext("/", exchange -> {
+            try (exchange) {
+                if (status == 0) {
+                    passOn(exchange);
+                } else {
+                    exchange.sendResponseHeaders(status, -1);
+                }
+            }
+        });
+        proxy.start();
+        running.add(() -> proxy.stop(0));
+    }
+
+    private static void passOn(HttpExchange exchange) throws IOException {
+        byte[] body = exchange.getRequestBody().readAllBytes();
+        HttpReply reply = server.send(
+                exchange.getRequestMethod(), exchange.getRequestURI().toString(), body);
+        exchange.sendResponseHeaders(reply.status(), reply.bytes().length == 0 ? -1 : reply.bytes().length);
+        exchange.getResponseBody().write(reply.bytes());
+    }
+
+    private static String node() {
+        return "127.0.0.1:" + server.port();
+    }
+
+    private static long set(String path, String json) {
+        HttpReply reply = server.put("/v1/config/" + path, json);
+        assertTrue(reply.status() < 300, reply::toString);
+        return reply.revision();
+    }
+
+    /** @return the roll-out's address */
+    private static String beginRollout(String path, String json) {
+        HttpReply begun = server.post("/v1/config-rollouts", """
+                {"changes":[{"path":"%s","value":%s}],"stages":[{"labels":"zone=a","for":"1h"}]}""".formatted(path, json));
+        return begun.header("Location").orElseThrow();
+    }
+
+    private static String state(JsonNode rollout) {
+        return rollout.path("state").asText();
+    }
+
+    private static JsonNode awaitReport(String client, String prefix, String status, long revisionMin) {
+        return await(
+                () -> server.get("/v1/config-acks?client=" + client + "&prefix=" + prefix)
+                        .json()
+                        .at("/items/0"),
+                report -> report.path("status").asText().equals(status)
+                        && report.path("revision").asLong() >= revisionMin);
+    }
+
+    private static Outcome submit(Command command) {
+        Result result = server.node().replica().submit(Submission.of(command), Duration.ofMinutes(1));
+        return assertInstanceOf(Result.Decided.class, result).outcome();
+    }
+
+    private List<String> lines(String file) throws IOException {
+        Path path = directory.resolve(file);
+        return Files.exists(path) ? Files.readAllLines(path) : List.of();
+    }
+
+    private String permissions(String file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file)));
+    }
+
+    private static <T> T await(Callable<T> value, Predicate<T> wanted) {
+        return Awaitility.await().atMost(Duration.ofMinutes(1)).until(value, wanted);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.parley.http.cli.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.HostName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RunOptionsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a/b                                    | the application must be 1 to 128 letters
+        a --profile ../x                       | --profile must be 1 to 128 letters
+        a --profile 1,2,3,4,5,6,7,8,9          | --profile takes 1 to 8 profiles
+        a --client web/1                       | --client must begin with a name
+        a --file a.ini                         | --file must end in .env,
+        a --signal HUP                         | --signal needs --file
+        a --file a.env --signal HOP            | --signal must be a name such as HUP
+        a --file a.env --signal HUP --reload x | give either --reload or --signal
+        a --reload x --cache c                 | --cache with --reload needs --file
+        a --settle 5                           | --settle must be a whole number and a unit
+        a --ready-timeout 0s                   | --ready-timeout must be more than 0
+        """)
+    void wrongOptionsAreRefused(String line, String message) {
+        CommandFailure failure = assertThrows(CommandFailure.class, () -> options(line));
+
+        assertEquals(ExitCode.USAGE, failure.exitCode());
+        assertTrue(failure.getMessage().startsWith(message), failure.getMessage());
+    }
+
+    @Test
+    void optionsAreReadAsPeopleWriteThem() {
+        String host = HostName.read().orElseThrow();
+
+        assertEquals(List.of("default"), options("a").profiles());
+        assertEquals(
+                List.of("prod", "eu", "x"),
+                options("a --profile prod,eu --profile x").profiles());
+        assertEquals(host, options("a").client());
+        assertEquals(host + ",zone=a", options("a --client zone=a").client());
+        assertEquals(
+                Optional.of("HUP"), options("a --file a.env --signal sighup").signal());
+    }
+
+    @Test
+    void theProgramGetsItsOwnJavaOptionsAndLocaleButNoCredentials() {
+        Map<String, String> inherited = Map.of(
+                "PARLEY_ACCESS_FILE", "token",
+                "PARLEY_CERTIFICATE_FILE", "key",
+                "PARLEY_ENDPOINT", "a:1",
+                "PARLEY_SAVED_JAVA_TOOL_OPTIONS", "-Xmx4g",
+                "PARLEY_SAVED_LC_ALL", "",
+                "LC_ALL", "C.UTF-8");
+
+        assertEquals(
+                Map.of("PARLEY_ENDPOINT", "a:1", "JAVA_TOOL_OPTIONS", "-Xmx4g", "PARLEY_CLIENT", "web-1,zone=a"),
+                ProgramEnvironment.of(inherited, options("a --client web-1,zone=a")));
+    }
+
+    private static RunOptions options(String line) {
+        return TestRun.options(List.of((line + " -- true").split(" ")));
+    }
+}
