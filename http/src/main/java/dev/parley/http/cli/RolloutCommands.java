@@ -1,23 +1,21 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.RolloutOptions;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FreeText;
-import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -88,28 +86,8 @@ final class RolloutCommands {
 
     @Command(name = "start", description = "Begins to roll out a JSON value of a path and prints the id.")
     static final class Start extends AskingCommand {
-        @Option(
-                names = "--stage",
-                converter = OneLine.class,
-                required = true,
-                paramLabel = "<who:time>",
-                description = "Who gets it and for how long before the next stage, such as 5%%:10m, zone=a:30m or"
-                        + " 50%%,zone=b:1h. Once for each stage.")
-        List<String> stages = new ArrayList<>();
-
-        @Option(
-                names = "--rejected",
-                converter = OneLine.class,
-                paramLabel = "<clients>",
-                description = "So many clients that reject it take it back: a number or a percentage.")
-        String rejected = "1";
-
-        @Option(
-                names = "--silent",
-                converter = OneLine.class,
-                paramLabel = "<clients>",
-                description = "The same for clients that read it and report nothing; 0: never.")
-        String silent = "0";
+        @Mixin
+        RolloutOptions rollout = new RolloutOptions("0");
 
         @Option(
                 names = "--comment",
@@ -133,10 +111,9 @@ final class RolloutCommands {
 
         @Override
         public void run() {
-            ObjectNode body = Endpoint.JSON.createObjectNode();
-            ArrayNode all = body.putArray("stages");
-            stages.forEach(stage -> all.add(stage(stage)));
-            body.putObject("stop_when").put("rejected", rejected).put("silent", silent);
+            ObjectNode body = rollout.fields()
+                    .orElseThrow(() -> new ParameterException(
+                            spec.commandLine(), "Missing required option: '--stage=<who:time>'"));
             if (!comment.isEmpty()) {
                 body.put("comment", comment);
             }
@@ -144,24 +121,6 @@ final class RolloutCommands {
             change.set("value", Endpoint.readJson(content(spec, 1, json)));
             var answer = post(URL, body);
             print(answer, answer.json().path("id").asText());
-        }
-
-        private ObjectNode stage(String text) {
-            int colon = text.lastIndexOf(':');
-            if (colon < 1) {
-                throw new ParameterException(
-                        spec.commandLine(), "--stage must be who and for how long, such as 5%:10m, was " + text);
-            }
-            ObjectNode stage = Endpoint.JSON.createObjectNode().put("for", text.substring(colon + 1));
-            List<String> labels = new ArrayList<>();
-            for (String part : text.substring(0, colon).split(",")) {
-                if (part.matches("[0-9]{1,3}%")) {
-                    stage.put("percent", Integer.parseInt(part.substring(0, part.length() - 1)));
-                } else {
-                    labels.add(part);
-                }
-            }
-            return labels.isEmpty() ? stage : stage.put("labels", String.join(",", labels));
         }
     }
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A text as editors save it: UTF-8, or UTF-16 and UTF-32 as some systems write them. A byte order mark is no part of it. */
-final class TextFile {
+public final class TextFile {
     private record Mark(Charset charset, byte[] bytes) {
         boolean begins(byte[] content) {
             return content.length >= bytes.length
@@ -32,7 +32,11 @@ final class TextFile {
 
     /** @throws ConfigException when it is in another encoding; names the line */
     static String read(Path file) throws IOException {
-        byte[] content = Files.readAllBytes(file);
+        return decode(file.toString(), Files.readAllBytes(file));
+    }
+
+    /** Decodes content that was already read. @throws ConfigException as {@link #read} */
+    public static String decode(String file, byte[] content) {
         for (Mark mark : MARKS) {
             if (mark.begins(content)) {
                 int length = mark.bytes().length;
@@ -50,7 +54,7 @@ final class TextFile {
         return content[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
     }
 
-    private static String decode(Path file, ByteBuffer bytes, Charset charset) {
+    private static String decode(String file, ByteBuffer bytes, Charset charset) {
         CharsetDecoder decoder = charset.newDecoder();
         CharBuffer text = CharBuffer.allocate(bytes.remaining() + 1);
         CoderResult result = decoder.decode(bytes, text, true);

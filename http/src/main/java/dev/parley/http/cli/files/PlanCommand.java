@@ -1,0 +1,30 @@
+package dev.parley.http.cli.files;
+
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code parley config plan}. It needs only the permission to read, so a pull request can run it without a write token. */
+@Command(name = "plan", description = "Prints what apply would change, and has a node check those changes.")
+public final class PlanCommand extends FilesCommand {
+    @Option(names = "--exit-code", description = "Exits with 1 if something differs.")
+    boolean failOnDifference;
+
+    public PlanCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        FilePlan plan = plan();
+        terminal.out().println(form.isJson() ? json(plan) : PlanReport.text(plan));
+        if (plan.hasChanges()) {
+            send(RELEASES + "?dry_run=true", plan.release(plan.revision()), plan);
+            if (failOnDifference) {
+                throw new CommandFailure(ExitCode.FAILED, "the files differ from the stored configuration");
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.parley.http.cli.files.format;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.node.config.ConfigException;
+import dev.parley.http.node.config.TextFile;
+import dev.parley.store.data.TextEncoding;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The file extensions that Parley reads. Within a layer, a later constant overrides an earlier one, which for YAML and properties is the order of Spring. */
+public enum FileFormat {
+    TOML,
+    JSON,
+    YAML,
+    YML,
+    PROPERTIES,
+    ENV;
+
+    /** As large as the largest export. */
+    public static final int BYTES_MAX = 8 << 20;
+
+    static final int DEPTH_MAX = 100;
+    static final String TOO_DEEP = "values are nested more than " + DEPTH_MAX + " levels deep";
+    static final String NO_MAPPING = "the top level must be a mapping of keys to values";
+
+    public static Optional<FileFormat> of(String fileName) {
+        String name = fileName.toLowerCase(Locale.ROOT);
+        return Arrays.stream(values())
+                .filter(format -> name.endsWith(format.extension()))
+                .findFirst();
+    }
+
+    /** All extensions, for messages. */
+    public static String extensions() {
+        return Arrays.stream(values()).map(FileFormat::extension).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** Includes the dot. */
+    public String extension() {
+        return "." + name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether Spring reads this format, so that a document can select profiles. */
+    public boolean hasProfileDocuments() {
+        return this == YAML || this == YML || this == PROPERTIES;
+    }
+
+    /**
+     * @return the documents of the file, in order
+     * @throws ConfigException when the content is malformed or exceeds a limit
+     */
+    public List<ObjectNode> parse(byte[] content, Diagnostics diagnostics) {
+        if (content.length > BYTES_MAX) {
+            throw diagnostics.error("the file is larger than " + (BYTES_MAX >> 20) + " MiB");
+        }
+        String text = this == PROPERTIES && isLatin1(content)
+                ? new String(content, StandardCharsets.ISO_8859_1)
+                : TextFile.decode(diagnostics.file(), content);
+        return switch (this) {
+            case TOML -> JacksonFiles.toml(text, diagnostics);
+            case JSON -> JacksonFiles.json(text, diagnostics);
+            case YAML, YML -> YamlFile.parse(text, diagnostics);
+            case PROPERTIES -> PropertiesFile.parse(text, diagnostics);
+            case ENV -> List.of(EnvFile.parse(text, diagnostics));
+        };
+    }
+
+    /** A file that announces a Unicode encoding must be valid in that encoding. */
+    private static boolean isLatin1(byte[] content) {
+        return TextEncoding.ofJson(content, 0, content.length) == TextEncoding.UTF_8
+                && TextEncoding.UTF_8.markBytes(content, 0, content.length) == 0
+                && !TextEncoding.isUtf8(content);
+    }
+}

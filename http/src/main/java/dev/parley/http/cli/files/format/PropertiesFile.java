@@ -1,0 +1,105 @@
+package dev.parley.http.cli.files.format;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+
+/**
+ * Reads Java properties with Spring's two additions: {@code #---} separates documents, and {@code hosts[]=a,b} is a list. {@link Properties}
+ * parses each logical line separately, because it keeps neither line numbers nor the order of keys.
+ */
+final class PropertiesFile {
+    private static final Pattern SEPARATOR = Pattern.compile("[#!]---[ \t\f]*");
+
+    private final List<String> lines;
+    private final Diagnostics diagnostics;
+    private final List<ObjectNode> documents = new ArrayList<>(List.of(JsonNodeFactory.instance.objectNode()));
+
+    private PropertiesFile(String text, Diagnostics diagnostics) {
+        this.lines = text.lines().toList();
+        this.diagnostics = diagnostics;
+    }
+
+    static List<ObjectNode> parse(String text, Diagnostics diagnostics) {
+        return new PropertiesFile(text, diagnostics).documents();
+    }
+
+    private List<ObjectNode> documents() {
+        int next = 0;
+        while (next < lines.size()) {
+            int first = next++;
+            char initial = initial(first);
+            if (initial == '#' || initial == '!') {
+                comment(first, initial);
+            } else if (initial != '\n') {
+                while (next < lines.size() && isContinued(lines.get(next - 1))) {
+                    next++;
+                }
+                load(String.join("\n", lines.subList(first, next)), first + 1);
+            }
+        }
+        return documents;
+    }
+
+    /** The first character after the indentation; a line feed for a blank line and outside the file. */
+    private char initial(int index) {
+        String line = index >= 0 && index < lines.size() ? lines.get(index) : "";
+        return (char) line.chars()
+                .filter(unit -> " \t\f".indexOf(unit) < 0)
+                .findFirst()
+                .orElse('\n');
+    }
+
+    /** As in Spring, three dashes inside a block of comments are only a decoration. */
+    private void comment(int index, char prefix) {
+        if (!SEPARATOR.matcher(lines.get(index)).matches()) {
+            return;
+        }
+        if (initial(index - 1) == prefix || initial(index + 1) == prefix) {
+            diagnostics.warn(index + 1, prefix + "--- does not start a document, because a comment is next to it");
+        } else {
+            documents.add(JsonNodeFactory.instance.objectNode());
+        }
+    }
+
+    private static boolean isContinued(String line) {
+        int backslashes = 0;
+        while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
+            backslashes++;
+        }
+        return backslashes % 2 == 1;
+    }
+
+    private void load(String logicalLine, int line) {
+        Properties parsed = new Properties();
+        try {
+            parsed.load(new StringReader(logicalLine));
+        } catch (IllegalArgumentException malformed) {
+            throw diagnostics.error(
+                    line, "\\u must be followed by four hexadecimal digits; write \\\\ for a backslash");
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        parsed.forEach((key, value) -> add(key.toString(), value.toString(), line));
+    }
+
+    private void add(String key, String value, int line) {
+        if (key.endsWith("[]")) {
+            String[] elements = value.split(",", -1);
+            for (int i = 0; i < elements.length; i++) {
+                add(key.substring(0, key.length() - 1) + i + "]", elements[i].stripLeading(), line);
+            }
+            return;
+        }
+        if (documents.getLast().has(key)) {
+            diagnostics.warn(line, key + " is set again; the last value wins");
+        }
+        documents.getLast().put(key, value);
+    }
+}
