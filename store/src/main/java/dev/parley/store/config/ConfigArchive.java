@@ -26,7 +26,7 @@ import java.util.Optional;
  * outgrows {@link Retention#surplusBytes}: compaction frees nothing here, so a program that rewrites a value in a loop must not be able to
  * fill the disk.
  *
- * <p>The archive begins with the first tick or change at format level 7, and not with the command that raises the level, because a node of
+ * <p>The archive begins with the first tick or proposal at format level 7, and not with the command that raises the level, because a node of
  * the former version may still apply that command.
  */
 public final class ConfigArchive {

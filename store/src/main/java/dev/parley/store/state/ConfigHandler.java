@@ -94,7 +94,7 @@ final class ConfigHandler {
         List<Change> changes = new ArrayList<>(List.of(changeOf(proposal)));
         forgetOldest(run, changes);
         ConfigProposals.put(run.map(), proposal, run.nextRevision());
-        run.commit(submission.author(), changes);
+        ConfigRevisions.commit(run, submission.author(), changes);
         count(run, proposal.with(new Vote(run.node(), true, "")));
         return new Outcome.Proposed(proposal.id());
     }

@@ -12,7 +12,7 @@ import dev.parley.store.view.Hooks;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Commits the revisions that change the configuration, so that each of them is archived and announced to hooks. */
+/** Commits the revisions of proposals and roll-outs, so that every change of the configuration is archived and announced to hooks. */
 final class ConfigRevisions {
     private static final int PATHS_IN_EVENT_MAX = 20;
 

@@ -1,6 +1,7 @@
 package dev.parley.store.state;
 
 import dev.parley.store.command.Command;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
@@ -82,6 +83,23 @@ final class StateScript {
         run(new MemberCommand.RegisterMember(NODE, STORE, "http://n1", 1));
         run(new MemberCommand.ClaimLeadership(NODE, new UUID(9, 9)));
         return index;
+    }
+
+    /** Makes the node a leader that reads the newest format, without raising the level. @return its epoch */
+    long leadUpgraded() {
+        run(new MemberCommand.RegisterMember(NODE, STORE, "http://n1", EntryCodec.FORMAT_LEVEL));
+        run(new MemberCommand.ClaimLeadership(NODE, new UUID(9, 9)));
+        return index;
+    }
+
+    /** The same node after its merges have dropped everything that is compacted. */
+    StateScript merged() {
+        StateScript copy = new StateScript(map.withoutRecordsBelow(ClusterState.compactionRevision(map)));
+        copy.index = index;
+        copy.writer = writer;
+        copy.batches = batches;
+        copy.clockMillis = clockMillis;
+        return copy;
     }
 
     long revision() {

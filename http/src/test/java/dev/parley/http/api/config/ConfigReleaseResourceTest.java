@@ -1,0 +1,277 @@
+package dev.parley.http.api.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.TestServer;
+import dev.parley.store.command.MemberCommand;
+import dev.parley.store.command.Submission;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Dry runs, conditional and large releases, and the history after a compaction. */
+class ConfigReleaseResourceTest {
+    private static final String RELEASES = "/v1/config-releases";
+    private static final String ROLLOUTS = "/v1/config-rollouts";
+    private static final String STAGES = ",'stages':[{'percent':50,'for':'1h'}]";
+
+    private static TestServer server;
+
+    @BeforeAll
+    static void start() {
+        server = TestServer.start();
+        server.node().useNewestFormat();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    /** Posts JSON that is written with single quotes. */
+    private static HttpReply post(String target, String json) {
+        return server.post(target, json.replace('\'', '"'));
+    }
+
+    private static String body(String path, String value, String rest) {
+        return "{'changes':[{'path':'" + path + "','value':" + value + "}]" + rest + "}";
+    }
+
+    private static String unchanged(String prefix, long since) {
+        return ",'unchanged':{'prefixes':['" + prefix + "'],'since':" + since + "}";
+    }
+
+    private static String many(String prefix, int count, String value, String rest) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "{'path':'" + prefix + i + "','value':" + value + "}")
+                .collect(Collectors.joining(",", "{'changes':[", "]" + rest + "}"));
+    }
+
+    private static long set(String path, String value) {
+        return server.put("/v1/config/" + path, value, "Parley-Author: ci")
+                .json()
+                .get("revision")
+                .asLong();
+    }
+
+    private static void compact() {
+        server.put("/v1/kv/later", "1");
+        assertEquals(
+                200,
+                post("/v1/compact", "{'revision':" + server.revision() + "}").status());
+    }
+
+    @Test
+    void aDryRunChecksEverythingAndMakesNoRevision() {
+        long since = set("dry/db", "1");
+        server.put("/v1/config-schemas/dry/port", "{\"type\":\"integer\"}");
+        post(ROLLOUTS, body("dry/staged", "1", STAGES));
+        set("dry/late", "1");
+        long revision = server.revision();
+
+        for (String target : List.of(RELEASES + "?dry_run=true", ROLLOUTS + "?dry_run=true")) {
+            String rest = target.startsWith(ROLLOUTS) ? STAGES : "";
+            HttpReply good = post(target, body("dry/port", "80", rest + unchanged("dry/", revision)));
+            assertEquals(200, good.status(), good::toString);
+            assertEquals("{\"paths\":[\"dry/port\"]}", good.body());
+
+            HttpReply invalid = post(target, body("dry/port", "'http'", rest));
+            assertEquals(422, invalid.status());
+            assertEquals("dry/port", invalid.json().at("/errors/0/field").asText());
+            assertEquals(
+                    "path-conflict",
+                    post(target, body("dry/db/host", "1", rest)).problem());
+            assertEquals(
+                    "in-rollout", post(target, body("dry/staged", "2", rest)).problem());
+            assertEquals(
+                    412,
+                    post(target, body("dry/port", "80", rest + unchanged("dry/", since)))
+                            .status());
+            assertEquals(
+                    "quorum-too-large",
+                    post(target + "&quorum=2", body("dry/port", "80", rest)).problem());
+        }
+        assertEquals(revision, server.revision());
+    }
+
+    @Test
+    void ofTwoReleasesAtOneRevisionTheSecondIsRefusedEvenAfterADeletionAndACompaction() {
+        long since = set("race/a", "1");
+        HttpReply first =
+                post(RELEASES, "{'changes':[{'path':'race/a','delete':true}]" + unchanged("race/", since) + "}");
+        assertEquals(200, first.status(), first::toString);
+        compact();
+
+        HttpReply second = post(RELEASES, body("race/b", "2", unchanged("race/", since)));
+        assertEquals(412, second.status(), second::toString);
+        assertEquals("race/a", second.json().get("path").asText());
+        assertEquals(first.json().get("revision"), second.json().get("revision"));
+        assertEquals(
+                412,
+                post(ROLLOUTS, body("race/b", "2", STAGES + unchanged("race/", since)))
+                        .status());
+        assertEquals(404, server.get("/v1/config/race/b").status());
+        assertEquals(
+                201,
+                post(ROLLOUTS, body("race/b", "2", STAGES + unchanged("calm/", since)))
+                        .status());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "7|/unchanged",
+                "{'since':1}|/unchanged/prefixes",
+                "{'prefixes':[1],'since':1}|/unchanged/prefixes/0",
+                "{'prefixes':['a']}|/unchanged/since",
+                "{'prefixes':['a'],'since':-1}|/unchanged/since",
+                "{'prefixes':['a'],'since':999999999}|/unchanged/since",
+                "{'prefix':'a','since':1}|/unchanged/prefix"
+            })
+    void aBadConditionIsRefusedByItsField(String condition, String field) {
+        HttpReply refused = post(RELEASES, body("bad", "1", ",'unchanged':" + condition));
+        assertEquals(4, refused.status() / 100, refused::toString);
+        assertEquals(field, refused.json().get("field").asText());
+    }
+
+    @Test
+    void tenThousandChangesAreReleasedRolledOutAndRolledBack() {
+        long before = set("large-marker", "1");
+        assertEquals(
+                10_000,
+                post(RELEASES, many("large/", 10_000, "1", ""))
+                        .json()
+                        .get("paths")
+                        .size());
+
+        JsonNode rollout = post(ROLLOUTS, many("large/", 10_000, "2", STAGES)).json();
+        assertEquals(1, rollout.at("/changes/9999/previous").asInt());
+        assertEquals(
+                200,
+                post(ROLLOUTS + "/" + rollout.get("id").asText() + ":finish", "")
+                        .status());
+        assertEquals("2", server.get("/v1/config/large/9999").body());
+        compact();
+
+        assertEquals(
+                10_000,
+                server.get("/v1/config-history?prefix=large/")
+                        .json()
+                        .get("items")
+                        .size());
+        HttpReply back = post("/v1/config-rollbacks", "{'prefix':'large/','revision':" + before + "}");
+        assertEquals(10_000, back.json().get("paths").size());
+        assertEquals("{}", server.get("/v1/config?prefix=large/").body());
+    }
+
+    @Test
+    void aReleaseBeyondALimitIsRefusedWhole() {
+        long revision = server.revision();
+        assertEquals(400, post(RELEASES, many("over/", 10_001, "1", "")).status());
+        assertEquals(
+                413,
+                post(RELEASES, many("over/", 10_000, "'" + "v".repeat(99) + "'", ""))
+                        .status());
+        assertEquals(
+                413,
+                post(RELEASES, body("over", "'" + "v".repeat(1_000_000) + "'", ""))
+                        .status());
+        assertEquals(413, post(RELEASES, many("p".repeat(100), 10_000, "1", "")).status());
+        assertEquals(
+                413,
+                post(RELEASES, many("over/", 10_000, "1", ",'comment':'" + "€".repeat(1_000) + "'"))
+                        .status());
+        assertEquals(revision, server.revision());
+    }
+
+    @Test
+    void theHistoryReadsTheSameAfterACompaction() {
+        long first = set("old/pool", "10");
+        set("old/host", "\"a\"");
+        server.delete("/v1/config/old/host?comment=unused");
+        String id =
+                post(ROLLOUTS, body("old/pool", "20", STAGES)).json().get("id").asText();
+        JsonNode finished = post(ROLLOUTS + "/" + id + ":finish", "").json();
+        assertEquals(
+                "[{\"path\":\"old/pool\",\"value\":20,\"previous\":10}]",
+                finished.get("changes").toString());
+        assertEquals(finished.at("/stages/0/at"), finished.get("started_at"));
+        List<JsonNode> history = historyInPagesOfTwo("old/");
+        assertEquals(5, history.size());
+
+        compact();
+
+        assertEquals(history, historyInPagesOfTwo("old/"));
+        assertEquals(
+                finished.get("changes"), server.get(ROLLOUTS + "/" + id).json().get("changes"));
+        assertEquals("10", server.get("/v1/config/old/pool?revision=" + first).body());
+        assertEquals(404, server.get("/v1/config/old/host?revision=" + first).status());
+        assertEquals(
+                410,
+                server.get("/v1/config/old/pool?client=web-1&revision=" + first).status());
+        assertEquals(410, server.get("/v1/kv/later?revision=" + first).status());
+        assertEquals(
+                200,
+                post("/v1/config-rollbacks", "{'prefix':'old/','revision':" + first + "}")
+                        .status());
+        assertEquals("{\"old/pool\":10}", server.get("/v1/config?prefix=old/").body());
+    }
+
+    private static List<JsonNode> historyInPagesOfTwo(String prefix) {
+        List<JsonNode> items = new ArrayList<>();
+        String target = "/v1/config-history?limit=2&prefix=" + prefix;
+        JsonNode page = server.get(target).json();
+        page.get("items").forEach(items::add);
+        while (page.get("more").asBoolean()) {
+            page = server.get(target + "&before=" + page.get("next")).json();
+            page.get("items").forEach(items::add);
+        }
+        return items;
+    }
+
+    @Test
+    void duringAnUpgradeTheAdditionsAreRefusedAndCompactedHistoryIsGone() {
+        try (TestServer mixed = TestServer.start()) {
+            var older = new MemberCommand.RegisterMember("n2", new UUID(2, 2), "http://n2", 6);
+            mixed.node().replica().submit(Submission.of(older), Duration.ofSeconds(30));
+            for (String request : List.of(
+                    RELEASES + "?dry_run=true " + body("a", "1", ""),
+                    RELEASES + " " + body("a", "1", unchanged("", 0)),
+                    RELEASES + " " + many("a/", 1_001, "1", ""))) {
+                String[] parts = request.replace('\'', '"').split(" ");
+                HttpReply refused = mixed.post(parts[0], parts[1]);
+                assertEquals(503, refused.status(), refused::toString);
+                assertTrue(refused.body().contains("upgraded"), refused::toString);
+            }
+
+            mixed.put("/v1/config/a?quorum=1", "1");
+            mixed.put("/v1/config/a?quorum=1", "2");
+            mixed.post("/v1/compact", "{\"revision\":4}");
+            assertEquals(410, mixed.get("/v1/config/a?revision=2").status());
+            assertEquals(410, mixed.get("/v1/config-history?path=a&before=3").status());
+            assertEquals(
+                    410,
+                    mixed.post("/v1/config-rollbacks", "{\"path\":\"a\",\"revision\":2}")
+                            .status());
+            assertEquals(
+                    4,
+                    mixed.get("/v1/config-history?path=a")
+                            .json()
+                            .get("complete_since")
+                            .asInt());
+        }
+    }
+}
