@@ -3,6 +3,7 @@
 const WHOLE = new Intl.NumberFormat('en');
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
+/** For amounts only. Revisions, tokens and ids are shown without separators, so that users can paste them. */
 export const number = (value) => WHOLE.format(value);
 
 /** 1 key, 2 keys. */

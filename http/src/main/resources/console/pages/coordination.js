@@ -47,7 +47,7 @@ export function open({ root, params, signal, go }) {
     { name: 'Name', kind: 'mono', cell: ({ item, first }) => first && item.name },
     { name: 'Held by', cell: ({ holder }) => (holder ? [h('strong', whoOf(holder)), ' ', share(holder)] : h('span.soft', 'nobody')) },
     { name: 'Since', cell: ({ holder }) => holder?.since && h('time', { datetime: holder.since, title: moment(holder.since) }, ago(holder.since)) },
-    { name: 'Token', kind: 'number', cell: ({ holder }) => holder && number(holder.token) },
+    { name: 'Token', kind: 'number', cell: ({ holder }) => holder && holder.token },
     { name: 'Lease ends in', kind: 'number', cell: ({ holder }) => holder && left.get(holder.lease) && duration(seconds(left.get(holder.lease))) },
     { name: 'Waiting', cell: ({ item, first }) => first && queue(item.waiting) },
     { name: '', cell: ({ item, holder }) => holder && button('Release…', () => release(kind, item, holder), { 'aria-label': `Release ${item.name} of ${whoOf(holder)}` }) },

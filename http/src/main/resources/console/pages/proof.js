@@ -55,7 +55,7 @@ async function proveHistory(signal) {
   const holds = continues(kept, now, path);
   if (holds) keep();
   return [facts, verdict(holds,
-    `History goes on from the root that this browser saw at ${moment(kept.at)}, revision ${number(kept.revision)}.`,
+    `History goes on from the root that this browser saw at ${moment(kept.at)}, revision ${kept.revision}.`,
     `History does not go on from the root that this browser saw at ${moment(kept.at)}. It was rewritten, or this is another cluster.`),
   !holds && button('Trust the new root', () => { keep(); location.reload(); })];
 }
@@ -75,7 +75,7 @@ async function proveKey(name, signal) {
   const trusted = await get('/v1/root', { revision: proof.of }, signal);
   return [
     h('pre.output', { tabindex: '0', 'aria-label': `Value of ${name}` }, new TextDecoder().decode(version.value.subarray(0, VALUE_SHOWN))),
-    verdict(says(proof, name, version), `Revision ${number(version.modified)} gave ${name} this value.`, `Revision ${number(version.modified)} gave ${name} another value than the node says.`),
+    verdict(says(proof, name, version), `Revision ${version.modified} gave ${name} this value.`, `Revision ${version.modified} gave ${name} another value than the node says.`),
     verdict(includes(proof) && proof.root === trusted.root, `${number(proof.path.length)} hashes lead from that revision to the root.`, 'The revision is not in the tree that the root stands for.'),
   ];
 }
@@ -109,7 +109,7 @@ async function entries(context, signal) {
   }
   if (items.length === 0) return empty('No entries', `Nothing was appended to ${context} yet.`);
   return table(context, [
-    { name: '#', kind: 'number', cell: (entry) => number(entry.sequence) },
+    { name: '#', kind: 'number', cell: (entry) => entry.sequence },
     { name: 'When', cell: (entry) => moment(entry.at) },
     { name: 'Key', kind: 'mono', cell: (entry) => entry.key },
     { name: 'Value', kind: 'mono', cell: (entry) => (entry.value ?? 'binary').slice(0, 200) },

@@ -1,7 +1,7 @@
 // Which clients applied a value, and which refused it for what reason.
 import { get } from '../../lib/api.js';
 import { fill, h, refill, repeat } from '../../lib/dom.js';
-import { ago, count, moment, number } from '../../lib/format.js';
+import { ago, count, moment } from '../../lib/format.js';
 import { badge, empty, table } from '../../lib/parts.js';
 
 const SHOWN = 200;
@@ -17,13 +17,13 @@ export function clients(path, signal, revision) {
     if (text === node.dataset.shown) return;
     node.dataset.shown = text;
     const [first] = refused.items;
-    fill(notice, first && h('p.notice.warn', h('span', h('strong', first.client), ` refused revision ${number(first.revision)}: ${first.reason ?? 'no reason given'}`,
+    fill(notice, first && h('p.notice.warn', h('span', h('strong', first.client), ` refused revision ${first.revision}: ${first.reason ?? 'no reason given'}`,
       refused.items.length > 1 && `, and so did ${count(refused.items.length - 1, 'other')}`,
       first.revision < revision() && '. The value has changed since.')));
     refill(node, all.items.length ? table('Clients', [
       { name: 'Client', kind: 'mono', cell: (one) => one.client },
       { name: 'Says', cell: (one) => badge(one.status === 'applied' ? 'applied' : 'refused', one.status === 'applied' ? 'good' : 'bad') },
-      { name: 'Revision', kind: 'number', cell: (one) => number(one.revision) },
+      { name: 'Revision', kind: 'number', cell: (one) => one.revision },
       { name: 'Reason', cell: (one) => one.reason },
       { name: 'When', cell: (one) => h('time', { datetime: one.at, title: moment(one.at) }, ago(one.at)) },
     ], [...refused.items, ...all.items.filter((one) => one.status === 'applied')])

@@ -2,7 +2,6 @@
 import { at, fetchRaw, follow } from '../../lib/api.js';
 import { calmly, fill, h } from '../../lib/dom.js';
 import { editor, indented } from '../../lib/editor.js';
-import { number } from '../../lib/format.js';
 import { button, choice, copyable, empty, failure, loading, tell, toast } from '../../lib/parts.js';
 import { clients } from './clients.js';
 import { history } from './history.js';
@@ -50,7 +49,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
 
   function draw() {
     [...ways.children].forEach((one, index) => one.setAttribute('aria-pressed', String(['', 'clients', 'history'][index] === (tab === 'edit' ? '' : tab))));
-    fill(facts, now.revision ? h('span', `revision ${number(now.revision)}`) : h('span', 'not published'));
+    fill(facts, now.revision ? h('span', `revision ${now.revision}`) : h('span', 'not published'));
     fill(notice);
     fill(actions, now.revision > 0 && button('Delete…', () => send(null), { kind: 'danger' }), button('Edit', () => go({ tab: 'edit' }), { kind: 'primary' }));
     if (tab === 'edit') edit();

@@ -2,7 +2,7 @@
 import { at, get, write } from '../../lib/api.js';
 import { diff } from '../../lib/diff.js';
 import { fill, h } from '../../lib/dom.js';
-import { ago, moment, number } from '../../lib/format.js';
+import { ago, moment } from '../../lib/format.js';
 import { badge, button, confirm, empty, failure, loading, toast } from '../../lib/parts.js';
 import { readEntry } from './entry.js';
 
@@ -33,7 +33,7 @@ export function history(path, signal, restored) {
   const words = (item) => ({ delete: 'Deleted', rollout: `Roll-out ${item.state}` }[item.type] ?? (item.version === 1 ? 'Created' : 'Changed'));
   const entry = (item) => h('button', { type: 'button', 'aria-pressed': 'false', 'data-revision': item.revision, onclick: () => show(item) },
     h('strong', words(item)), item.author && h('span.soft', ` by ${item.author}`), (item.comment ?? item.reason) && h('div', item.comment ?? item.reason),
-    h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${number(item.revision)}`));
+    h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${item.revision}`));
 
   async function show(item) {
     versions.querySelectorAll('button').forEach((one) => one.setAttribute('aria-pressed', String(one.dataset.revision === String(item.revision))));
@@ -45,7 +45,7 @@ export function history(path, signal, restored) {
       fill(difference,
         h('div.about', h('span.soft', `Through ${item.node ?? 'a node'}, ${moment(item.at)}`), item !== items[0] && button('Roll back to this…', () => rollBack(item))),
         proposal && h('p', `Proposal ${proposal.id}: `, Object.entries(proposal.votes).map(([node, { vote, reason }]) => [badge(`${node} ${vote}`, vote === 'ack' ? 'good' : 'bad'), reason && ` ${reason}`, ' '])),
-        diff(before.text, after.text, ['Before', `Revision ${number(item.revision)}`]));
+        diff(before.text, after.text, ['Before', `Revision ${item.revision}`]));
     } catch (problem) {
       if (!signal.aborted) fill(difference, failure(problem, () => show(item)));
     }
@@ -53,11 +53,11 @@ export function history(path, signal, restored) {
 
   async function rollBack({ revision }) {
     const done = await confirm({
-      title: `Roll back to revision ${number(revision)}?`, text: 'All clients get the value of that revision at once. The history keeps the present one.', action: 'Roll back',
+      title: `Roll back to revision ${revision}?`, text: 'All clients get the value of that revision at once. The history keeps the present one.', action: 'Roll back',
       act: () => write('POST', '/v1/config-rollbacks', { body: { path, revision, comment: `Back to revision ${revision}` }, headers: { 'Parley-Author': 'console' } }),
     });
     if (!done) return;
-    toast(`Rolled back as revision ${number(done.revision)}`);
+    toast(`Rolled back as revision ${done.revision}`);
     restored();
   }
 

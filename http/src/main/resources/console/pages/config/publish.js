@@ -2,7 +2,6 @@
 import { write } from '../../lib/api.js';
 import { diff } from '../../lib/diff.js';
 import { h } from '../../lib/dom.js';
-import { number } from '../../lib/format.js';
 import { ask, field, toast } from '../../lib/parts.js';
 import { readEntry } from './entry.js';
 
@@ -53,6 +52,6 @@ export async function publish(changes) {
   if (!done) return false;
   changes.forEach(({ path }) => basket.delete(path));
   if (done.stages) toast(`The roll-out ${done.id} has begun`);
-  else toast(`Published as revision ${number(done.revision)}${done.pending ? `. Not yet applied by ${done.pending.join(', ')}` : ''}`);
+  else toast(`Published as revision ${done.revision}${done.pending ? `. Not yet applied by ${done.pending.join(', ')}` : ''}`);
   return true;
 }

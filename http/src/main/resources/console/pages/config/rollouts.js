@@ -51,7 +51,7 @@ export function rollouts({ place, params, signal, go }) {
       one.reports.length > 0 && table('Clients', [
         { name: 'Client', kind: 'mono', cell: (report) => report.client },
         { name: 'Says', cell: (report) => badge(report.status, { applied: 'good', rejected: 'bad' }[report.status]) },
-        { name: 'Reads it since revision', kind: 'number', cell: (report) => number(report.since) },
+        { name: 'Reads it since revision', kind: 'number', cell: (report) => report.since },
       ], one.reports));
     node.querySelector('header').append(badge(one.state, KIND[one.state]),
       h('div.actions', verbs.map((verb) => button(`${verb[0].toUpperCase()}${verb.slice(1)}…`, () => steer(one, verb), { kind: verb === 'abort' ? 'danger' : '' }))));

@@ -2,7 +2,6 @@
 import { at, fetchRaw, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { editor, indented } from '../../lib/editor.js';
-import { number } from '../../lib/format.js';
 import { ask, button, confirm, empty, failure, field, loading, panel, table, tell, toast } from '../../lib/parts.js';
 
 export function schemas({ place, actions, signal }) {
@@ -15,7 +14,7 @@ export function schemas({ place, actions, signal }) {
       const { items } = await get('/v1/config-schemas', {}, signal);
       fill(list, items.length ? table('Schemas', [
         { name: 'For paths that begin with', kind: 'mono', cell: ({ prefix }) => prefix },
-        { name: 'Revision', kind: 'number', cell: (one) => number(one.mod_revision) },
+        { name: 'Revision', kind: 'number', cell: (one) => one.mod_revision },
         { name: '', cell: ({ prefix }) => h('span.actions', button('Edit', () => open(prefix), { 'aria-label': `Edit ${prefix}` }), button('Delete…', () => remove(prefix), { kind: 'danger', 'aria-label': `Delete ${prefix}` })) },
       ], items) : empty('No schemas yet', 'A JSON Schema refuses values of the wrong form before any client sees them.'));
     } catch (problem) {

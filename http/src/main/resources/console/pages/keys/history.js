@@ -2,7 +2,7 @@
 import { at, get } from '../../lib/api.js';
 import { diff } from '../../lib/diff.js';
 import { fill, h } from '../../lib/dom.js';
-import { ago, moment, number } from '../../lib/format.js';
+import { ago, moment } from '../../lib/format.js';
 import { button, choice, failure, loading, tell, toast } from '../../lib/parts.js';
 import { saveOver } from './save.js';
 
@@ -37,7 +37,7 @@ export function historyView(key, now, signal, restored) {
 
   const entry = (item, index) => h('button', { type: 'button', 'aria-pressed': 'false', onclick: () => show(index) },
     h('strong', item.type === 'delete' ? 'Deleted' : item.version === 1 ? 'Created' : 'Changed'), item.author && h('span.soft', ` by ${item.author}`),
-    h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${number(item.revision)}`));
+    h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${item.revision}`));
 
   function show(index) {
     versions.querySelectorAll('button').forEach((one, of) => one.setAttribute('aria-pressed', String(of === index)));
@@ -49,7 +49,7 @@ export function historyView(key, now, signal, restored) {
       h('div.about', h('span.soft', `Through ${item.node ?? 'a node'}, ${moment(item.at)}`),
         item.value !== undefined && item.revision !== now.revision && button('Restore this value', () => restore(item))),
       choice('Compare', [['before', 'With the version before'], ['now', 'With the newest']], other, (which) => { other = which; show(shown); }),
-      diff(textOf(before), textOf(after), [before ? `Revision ${number(before.revision)}` : 'Before', `Revision ${number(after.revision)}`]));
+      diff(textOf(before), textOf(after), [before ? `Revision ${before.revision}` : 'Before', `Revision ${after.revision}`]));
   }
 
   async function restore(item) {

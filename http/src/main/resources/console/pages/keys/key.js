@@ -76,7 +76,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
     drawn.abort();
     drawn = new AbortController();
     const seen = AbortSignal.any([signal, drawn.signal]);
-    fill(facts, badge(now.type.split(';')[0] || 'no type'), h('span', `revision ${number(now.revision)}`), h('span', `version ${number(now.version)}`), h('span', bytes(now.size)), now.lease && lease(now.lease, seen), watchers(key, seen));
+    fill(facts, badge(now.type.split(';')[0] || 'no type'), h('span', `revision ${now.revision}`), h('span', `version ${number(now.version)}`), h('span', bytes(now.size)), now.lease && lease(now.lease, seen), watchers(key, seen));
     fill(tabs, choice('Part', [['', 'Value'], ['history', 'History']], tab, (next) => go({ tab: next })));
     fill(notice);
     if (tab === 'history') {

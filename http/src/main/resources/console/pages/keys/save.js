@@ -1,7 +1,6 @@
 // Saving when somebody else may have been faster.
 import { h } from '../../lib/dom.js';
 import { diff } from '../../lib/diff.js';
-import { number } from '../../lib/format.js';
 import { ask } from '../../lib/parts.js';
 import { readKey, writeKey } from './value.js';
 
@@ -26,7 +25,7 @@ export async function saveOver(key, text, read) {
     kind: 'danger',
     action: theirs.revision ? 'Replace theirs with yours' : 'Create it again',
     body: [h('p', 'Nothing was overwritten. Cancel to go on editing, for example to take over what they changed.'),
-      diff(theirs.text ?? 'This value is no text.', text, [theirs.revision ? `Theirs, revision ${number(theirs.revision)}` : 'Theirs: deleted', 'Yours'])],
+      diff(theirs.text ?? 'This value is no text.', text, [theirs.revision ? `Theirs, revision ${theirs.revision}` : 'Theirs: deleted', 'Yours'])],
     act: () => writeKey(key, text, theirs),
   }));
 }

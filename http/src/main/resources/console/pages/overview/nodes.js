@@ -1,7 +1,7 @@
 // A row for each node. Rows stay while their cells change, so that an open menu and the focus do.
 import { at, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
-import { ago, bytes, count, moment, number } from '../../lib/format.js';
+import { ago, bytes, count, moment } from '../../lib/format.js';
 import { badge, confirm, menu, panel, tell, toast } from '../../lib/parts.js';
 
 const STATES = { ready: 'good', suspected: 'bad', away: 'bad', leaving: 'warn' };
@@ -37,7 +37,7 @@ export function nodeTable(signal, changed) {
         fill(cells[0], h('strong', { title: member.url }, member.id), member.id === leader && [' ', badge('leader', 'accent')]);
         if (!cells[1].dataset.busy) fill(cells[1], badge(member.state, STATES[member.state]));
         fill(cells[2], member.version ?? '–');
-        fill(cells[3], applied === undefined ? '–' : number(applied));
+        fill(cells[3], applied ?? '–');
         const behind = applied === undefined ? null : Math.max(0, revision - applied);
         fill(cells[4], behind === null ? '–' : behind === 0 ? h('span.soft', 'current') : count(behind, 'revision'));
         fill(cells[7], member.since ? h('time', { datetime: member.since, title: moment(member.since) }, ago(member.since)) : 'not here');
