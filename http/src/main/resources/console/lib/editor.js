@@ -1,4 +1,4 @@
-// A text field with line numbers, which colours JSON and says what is wrong with it. Tab leaves it, as in every other field.
+// A text field with line numbers, which colours JSON or another syntax and says what is wrong with it. Tab leaves it, as in every other field.
 import { calmly, fill, h } from './dom.js';
 
 const TOKEN = /("(?:\\.|[^"\\\n])*"?)(\s*:)?|\b(true|false|null)\b|(-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)/g;
@@ -46,11 +46,15 @@ export function jsonFault(text) {
   }
 }
 
+const JSON_SYNTAX = { colour: (lines, from, to) => lines.slice(from, to).map(coloured), fault: jsonFault, opensBlock: /[[{]\s*$/ };
+
 /**
  * @param options label, value, json (whether to colour and check), readonly, onchange(value)
+ * @param options.syntax instead of json: { colour(lines, from, to), which gives nodes for each of those lines; fault(text), as jsonFault;
+ *     opensBlock, a pattern for lines after which the indent grows }
  * @returns { node, value, json, fault, focus() }; value and json can be set
  */
-export function editor({ label, value = '', json = false, readonly = false, onchange = () => {} }) {
+export function editor({ label, value = '', json = false, syntax = null, readonly = false, onchange = () => {} }) {
   // Only the lines in sight have colours and numbers, however long the text is. No token of JSON goes over the end of a line.
   const colours = h('pre');
   const numbers = h('pre');
@@ -63,6 +67,7 @@ export function editor({ label, value = '', json = false, readonly = false, onch
     h('div.sheet', h('div.numbers', { 'aria-hidden': 'true' }, numbers), h('div.area', h('div.colours', { 'aria-hidden': 'true' }, colours), text)), note);
   let lines = [];
   let fault = null;
+  const rules = () => syntax ?? (json ? JSON_SYNTAX : null);
 
   function split() {
     lines = text.value.split('\n');
@@ -73,8 +78,8 @@ export function editor({ label, value = '', json = false, readonly = false, onch
     const height = parseFloat(getComputedStyle(text).lineHeight) || 20;
     const first = Math.floor(text.scrollTop / height);
     const seen = lines.slice(first, first + Math.ceil(text.clientHeight / height) + 1);
-    node.classList.toggle('plain', !json);
-    fill(colours, json && seen.map((line) => [coloured(line), '\n']));
+    node.classList.toggle('plain', !rules());
+    fill(colours, rules()?.colour(lines, first, first + seen.length).map((line) => [line, '\n']));
     fill(numbers, seen.map((_, at) => h('span', { class: fault?.line === first + at + 1 ? 'wrong' : null }, `${first + at + 1}\n`)));
     const top = first * height - text.scrollTop;
     colours.style.transform = `translate(${-text.scrollLeft}px, ${top}px)`;
@@ -82,7 +87,7 @@ export function editor({ label, value = '', json = false, readonly = false, onch
   }
   function judge() {
     const before = fault?.line;
-    fault = json && text.value.trim() ? jsonFault(text.value) : null;
+    fault = rules() && text.value.trim() ? rules().fault(text.value) : null;
     fill(note, fault && `Line ${fault.line}: ${fault.message}`);
     if (fault?.line !== before) draw();
   }
@@ -91,7 +96,7 @@ export function editor({ label, value = '', json = false, readonly = false, onch
   function indent(event) {
     if (event.key !== 'Enter' || event.ctrlKey || event.metaKey || readonly) return;
     const before = text.value.slice(text.value.lastIndexOf('\n', text.selectionStart - 1) + 1, text.selectionStart);
-    const space = /^[ \t]*/.exec(before)[0] + (/[[{]\s*$/.test(before) ? '  ' : '');
+    const space = /^[ \t]*/.exec(before)[0] + ((syntax ?? JSON_SYNTAX).opensBlock.test(before) ? '  ' : '');
     event.preventDefault();
     document.execCommand('insertText', false, `\n${space}`); // keeps what can be undone
   }

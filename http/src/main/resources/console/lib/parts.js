@@ -70,6 +70,7 @@ export function ask({ title, body, action = 'OK', kind = 'primary', wide = false
           dialog.close();
         } catch (problem) {
           fill(error, [problem.message, problem.happened].filter(Boolean).join(' '));
+          error.scrollIntoView({ block: 'nearest' });
         }
         submit.disabled = false;
       },

@@ -1,8 +1,10 @@
 // What differs between two prefixes, two revisions, or both.
-import { get } from '../../lib/api.js';
-import { diff } from '../../lib/diff.js';
+import { fetchRaw } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
+import { indented } from '../../lib/editor.js';
+import { parseJson, toJson } from '../../lib/json.js';
 import { failure, field, loading, panel } from '../../lib/parts.js';
+import { diffWithoutSecrets } from './sealed.js';
 
 export function comparison({ place, params, signal, go }) {
   const names = ['left', 'left_at', 'right', 'right_at'];
@@ -16,8 +18,8 @@ export function comparison({ place, params, signal, go }) {
 
   /** Without the prefix, so that two of them can be compared. */
   async function read(prefix, revision) {
-    const all = await get('/v1/config', { prefix, revision: revision || null }, signal);
-    return JSON.stringify(Object.fromEntries(Object.entries(all).map(([path, value]) => [path.slice(prefix.length), value])), null, 2);
+    const all = parseJson(await (await fetchRaw('/v1/config', { params: { prefix, revision: revision || null }, signal })).text());
+    return indented(toJson(new Map([...all].map(([path, value]) => [path.slice(prefix.length), value]))));
   }
 
   async function show() {
@@ -26,7 +28,7 @@ export function comparison({ place, params, signal, go }) {
     try {
       const [before, after] = await Promise.all([read(left, leftAt), read(right, rightAt)]);
       const label = (prefix, revision) => `${prefix || 'Everything'}, ${revision ? `revision ${revision}` : 'newest'}`;
-      fill(result, diff(before, after, [label(left, leftAt), label(right, rightAt)]));
+      fill(result, diffWithoutSecrets(before, after, [label(left, leftAt), label(right, rightAt)]));
     } catch (problem) {
       if (!signal.aborted) fill(result, failure(problem, show));
     }

@@ -6,6 +6,8 @@ import { button, choice, copyable, empty, failure, loading, tell, toast } from '
 import { clients } from './clients.js';
 import { history } from './history.js';
 import { basket, publish } from './publish.js';
+import { placeholders, secretsHint, withoutSecrets } from './sealed.js';
+import { rolloutNotices, watchRollouts } from './underway.js';
 
 /** @returns { text, revision }; of revision 0 when there is none. @param revision as of which */
 export async function readEntry(path, signal, revision) {
@@ -26,12 +28,13 @@ export function entryView(place, path, params, { signal, go, tools }) {
   const facts = h('div.facts');
   const actions = h('div.actions');
   const notice = h('div', { role: 'status' });
+  const rollout = h('div', { role: 'status' });
   const content = h('div.content', loading('The value'));
   let tab = params.get('tab') ?? '';
   let now = null;
   const said = clients(path, signal, () => now?.revision ?? 0);
   const ways = choice('Part', [['', 'Value'], ['clients', 'Clients'], ['history', 'History']], tab, (next) => go({ tab: next }));
-  fill(place, h('header.title', button('', () => go({ path: null, tab: null }), { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(path), actions), facts, said.notice, notice, ways, content);
+  fill(place, h('header.title', button('', () => go({ path: null, tab: null }), { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(path), actions), facts, rollout, said.notice, notice, ways, content);
 
   async function load() {
     try {
@@ -55,15 +58,17 @@ export function entryView(place, path, params, { signal, go, tools }) {
     if (tab === 'edit') edit();
     else if (tab === 'clients') fill(content, said.node);
     else if (tab === 'history') fill(content, history(path, signal, load));
-    else if (now.revision) fill(content, editor({ label: 'Value', value: now.text, json: true, readonly: true }).node);
+    else if (now.revision) fill(content, editor({ label: 'Value', value: withoutSecrets(now.text), json: true, readonly: true }).node);
     else fill(content, empty('There is no such value', 'It was deleted, or never was. Its history tells.'));
   }
 
   function edit() {
-    const text = editor({ label: 'Value', value: drafts.get(path) ?? now.text, json: true, onchange: (value) => drafts.set(path, value) });
+    const draft = drafts.get(path) ?? now.text;
+    const { hide, restore } = placeholders(draft);
+    const text = editor({ label: 'Value', value: hide(draft), json: true, onchange: (value) => drafts.set(path, restore(value)) });
     const checked = () => {
       if (!text.value.trim() || text.fault) throw new Error('The value is no JSON. Nothing was published.');
-      return text.value;
+      return restore(text.value);
     };
     const attempt = (run) => () => { try { run(checked()); } catch (problem) { tell(problem); } };
     fill(actions, button('Cancel', () => { drafts.delete(path); go({ tab: null }); }),
@@ -75,7 +80,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
         go({ tab: null });
       })),
       button('Publish…', attempt(send), { kind: 'primary' }));
-    fill(content, text.node);
+    fill(content, hide(draft) !== draft && secretsHint(), text.node);
     text.focus();
   }
 
@@ -91,6 +96,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
   }
 
   load();
+  watchRollouts(signal, (active) => fill(rollout, rolloutNotices(active, (other) => other === path)));
   follow('/v1/config-watch', { path }, { signal, told: calmly(100, load) }).catch(() => { /* the value is as it was loaded */ });
   return (next) => {
     if ((next.get('tab') ?? '') === tab) return;

@@ -1,10 +1,10 @@
 // What became of a value: who changed it, when and why, and who voted how.
 import { at, get, write } from '../../lib/api.js';
-import { diff } from '../../lib/diff.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { badge, button, confirm, empty, failure, loading, toast } from '../../lib/parts.js';
 import { readEntry } from './entry.js';
+import { diffWithoutSecrets } from './sealed.js';
 
 const PAGE = 30;
 
@@ -45,7 +45,7 @@ export function history(path, signal, restored) {
       fill(difference,
         h('div.about', h('span.soft', `Through ${item.node ?? 'a node'}, ${moment(item.at)}`), item !== items[0] && button('Roll back to this…', () => rollBack(item))),
         proposal && h('p', `Proposal ${proposal.id}: `, Object.entries(proposal.votes).map(([node, { vote, reason }]) => [badge(`${node} ${vote}`, vote === 'ack' ? 'good' : 'bad'), reason && ` ${reason}`, ' '])),
-        diff(before.text, after.text, ['Before', `Revision ${item.revision}`]));
+        diffWithoutSecrets(before.text, after.text, ['Before', `Revision ${item.revision}`]));
     } catch (problem) {
       if (!signal.aborted) fill(difference, failure(problem, () => show(item)));
     }

@@ -1,8 +1,13 @@
-// Changes that reach the clients in stages: how far they are, what the clients say, and how to steer them.
-import { at, get, write } from '../../lib/api.js';
+// Changes that reach the clients in stages: how far they are, what the clients say, and how to start and steer them.
+import { at, fetchRaw, get, write } from '../../lib/api.js';
 import { fill, h, refill, repeat } from '../../lib/dom.js';
-import { duration, number, seconds } from '../../lib/format.js';
+import { editor } from '../../lib/editor.js';
+import { clock, count, duration, moment, number, seconds } from '../../lib/format.js';
+import { parseJson } from '../../lib/json.js';
 import { ask, badge, button, empty, failure, field, loading, panel, table, toast } from '../../lib/parts.js';
+import { OMITTED, pathsText } from './cells.js';
+import { changeTable } from './plan.js';
+import { releaseForm, stageText } from './release.js';
 
 const KIND = { running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad' };
 const EFFECT = {
@@ -12,57 +17,88 @@ const EFFECT = {
   abort: 'All clients get the former value back at once.',
 };
 
-export function rollouts({ place, params, signal, go }) {
-  const list = h('div.parts', loading('Roll-outs'));
-  fill(place, list);
+export function rollouts({ place, actions, params, signal, go }) {
+  const chosen = h('div.parts');
+  const list = h('div', loading('Roll-outs'));
+  fill(place, h('div.parts', chosen, list));
+  fill(actions, button('New roll-out', start, { icon: 'plus', kind: 'primary' }));
   let drawn = '';
+  let shown = {};
 
   async function load() {
     try {
       const { items } = await get('/v1/config-rollouts', {}, signal);
       const open = params.get('rollout') ?? items[0]?.id;
-      const details = items.some(({ id }) => id === open) ? await get(at('/v1/config-rollouts', open), {}, signal) : null;
+      const details = items.some(({ id }) => id === open) ? await (await fetchRaw(at('/v1/config-rollouts', open), { signal })).text() : null;
       const text = JSON.stringify([items, details]);
       if (text === drawn) return;
       drawn = text;
-      refill(list, items.length ? [
-        details && shown(details),
-        panel('All roll-outs', table('Roll-outs', [
-          { name: 'Paths', kind: 'mono', cell: (one) => button(one.paths.join(', '), () => go({ rollout: one.id }), { kind: 'link' }) },
-          { name: 'State', cell: (one) => badge(one.state, KIND[one.state]) },
-          { name: 'Stage', cell: (one) => `${one.stage} of ${one.stages.length}` },
-          { name: 'Applied', kind: 'number', cell: (one) => number(one.clients.applied) },
-          { name: 'Refused', kind: 'number', cell: (one) => number(one.clients.rejected) },
-          { name: 'Why', cell: (one) => one.reason ?? one.comment },
-        ], items)),
-      ] : empty('No roll-outs yet', 'When you publish a value, name stages such as 10% for 5m: some clients get it first, and all get the former one back if they refuse it.'));
+      showDetails(details);
+      refill(list, items.length ? panel('All roll-outs', table('Roll-outs', [
+        { name: 'Id', kind: 'narrow', cell: (one) => button(one.id, () => go({ rollout: one.id }), { kind: 'link', 'aria-label': `Show roll-out ${one.id}` }) },
+        { name: 'Paths', kind: 'mono', cell: (one) => pathsText(one.paths) },
+        { name: 'State', cell: (one) => badge(one.state, KIND[one.state]) },
+        { name: 'Stage', kind: 'nowrap', cell: (one) => `${one.stage} of ${one.stages.length}` },
+        { name: 'Started', cell: (one) => h('time', { datetime: one.started_at }, moment(one.started_at)) },
+        { name: 'Author', cell: (one) => one.author },
+        { name: 'Rejected', kind: 'number', cell: (one) => number(one.clients.rejected) },
+        { name: 'Why', cell: (one) => one.reason ?? one.comment },
+      ], items)) : empty('No roll-outs yet', ['A roll-out gives a change to some clients first, in stages such as ', h('code', 'zone=a:5m 50%:10m'), '. If they reject it, all clients get the former value back.']));
     } catch (problem) {
+      drawn = '';
       if (!signal.aborted) fill(list, failure(problem, load));
     }
   }
 
-  function shown(one) {
+  /** The changes are drawn once for each roll-out, so that rows and values which the user expanded stay open while it advances. */
+  function showDetails(json) {
+    const rollout = json && JSON.parse(json);
+    if (rollout?.id !== shown.id) {
+      shown = { id: rollout?.id, progress: h('div'), clients: h('div') };
+      fill(chosen, rollout && h('section.panel.rollout', { 'aria-label': `Roll-out ${rollout.id}` }, shown.progress, changesOf(json), shown.clients));
+    }
+    chosen.hidden = !rollout;
+    if (!rollout) return;
+    refill(shown.progress, progress(rollout));
+    refill(shown.clients, rollout.reports.length > 0 && table('Clients', [
+      { name: 'Client', kind: 'mono', cell: (report) => report.client },
+      { name: 'Says', cell: (report) => badge(report.status, { applied: 'good', rejected: 'bad' }[report.status]) },
+      { name: 'Reads it since revision', kind: 'number', cell: (report) => report.since },
+    ], rollout.reports));
+  }
+
+  function progress(one) {
     const verbs = { running: ['pause', 'finish', 'abort'], paused: ['continue', 'finish', 'abort'] }[one.state] ?? [];
-    const node = panel(one.paths.join(', '),
+    return [
+      h('header', h('h2', `Roll-out ${one.id}`), badge(one.state, KIND[one.state]),
+        h('div.actions', verbs.map((verb) => button(`${verb[0].toUpperCase()}${verb.slice(1)}…`, () => steer(one, verb), { kind: verb === 'abort' ? 'danger' : '' })))),
       h('div.content',
-        one.reason && h('p', one.reason),
-        h('p', one.stages.map((stage, index) => [badge(`${stage.percent}%${stage.labels ? ` of ${stage.labels}` : ''} for ${stage.for}`, index + 1 === one.stage ? 'accent' : index < one.stage ? 'good' : ''), ' ']), one.stage_left && `${duration(seconds(one.stage_left))} left`),
-        h('p.soft', `${number(one.clients.read)} clients have read it: ${number(one.clients.applied)} applied, ${number(one.clients.rejected)} refused, ${number(one.clients.silent)} silent.`)),
-      one.reports.length > 0 && table('Clients', [
-        { name: 'Client', kind: 'mono', cell: (report) => report.client },
-        { name: 'Says', cell: (report) => badge(report.status, { applied: 'good', rejected: 'bad' }[report.status]) },
-        { name: 'Reads it since revision', kind: 'number', cell: (report) => report.since },
-      ], one.reports));
-    node.querySelector('header').append(badge(one.state, KIND[one.state]),
-      h('div.actions', verbs.map((verb) => button(`${verb[0].toUpperCase()}${verb.slice(1)}…`, () => steer(one, verb), { kind: verb === 'abort' ? 'danger' : '' }))));
-    return node;
+        h('p.soft', 'Started ', h('time', { datetime: one.started_at }, moment(one.started_at)), one.author && [' by ', h('strong', one.author)], one.comment && `: ${one.comment}`),
+        one.reason && h('p', { class: `notice ${KIND[one.state]}` }, one.reason),
+        stageList(one),
+        h('p.soft', `Read by ${count(one.clients.read, 'client')}: ${number(one.clients.applied)} applied, ${number(one.clients.rejected)} rejected, ${number(one.clients.silent)} silent.`))];
+  }
+
+  async function start() {
+    const path = h('input.mono', { required: true, spellcheck: 'false', placeholder: 'orders/prod/db/pool' });
+    const value = editor({ label: 'New value', json: true });
+    const form = releaseForm({ staged: true });
+    const done = await ask({
+      title: 'New roll-out', action: 'Start', wide: true,
+      body: [field('Path', path, 'To roll out several values, edit their layer or upload a file, and enter stages in the plan.'), h('div.field', h('span', 'New value, as JSON'), value.node), form.node],
+      act() {
+        if (!value.value.trim() || value.fault) throw new Error('The value is not valid JSON. Nothing was changed.');
+        return form.send([{ path: path.value.trim(), text: value.value }]);
+      },
+    });
+    if (done) go({ rollout: done.id });
   }
 
   async function steer({ id, paths }, verb) {
     const comment = h('input', { maxlength: 1000 });
     const name = verb[0].toUpperCase() + verb.slice(1);
     const done = await ask({
-      title: `${name} the roll-out of ${paths.join(', ')}?`, action: name, kind: verb === 'abort' ? 'danger' : 'primary', body: [h('p', EFFECT[verb]), field('Comment', comment)],
+      title: `${name} the roll-out of ${pathsText(paths)}?`, action: name, kind: verb === 'abort' ? 'danger' : 'primary', body: [h('p', EFFECT[verb]), field('Comment', comment)],
       act: () => write('POST', `${at('/v1/config-rollouts', id)}:${verb}`, { params: { comment: comment.value || null }, headers: { 'Parley-Author': 'console' } }),
     });
     if (done) toast(`The roll-out is ${done.state}`);
@@ -71,4 +107,23 @@ export function rollouts({ place, params, signal, go }) {
 
   repeat(2000, signal, load);
   return (next) => { params = next; load(); };
+}
+
+function changesOf(json) {
+  const changes = parseJson(json).get('changes');
+  if (!changes) return h('p.content.soft', 'The values of this roll-out are no longer in the history.');
+  return changeTable(changes.map((change) => ({
+    path: change.get('path'), before: change.has('previous_omitted') ? OMITTED : change.get('previous'), after: change.get('value'),
+  })));
+}
+
+/** The stages as steps, followed by the step that every roll-out ends with. */
+function stageList({ stages, stage: current, state, stage_left: left }) {
+  const steps = stages.map((stage, index) => {
+    if (index + 1 > current) return ['', stageText(stage), state === 'finished' ? 'skipped' : left ? 'waiting' : 'not reached'];
+    if (index + 1 < current || state === 'finished') return ['good', stageText(stage), `began at ${clock(stage.at)}`];
+    return [KIND[state], stageText(stage), left ? `${state}, ${duration(seconds(left))} left` : state];
+  });
+  steps.push(state === 'finished' ? ['good', 'all clients', 'finished'] : ['', 'all clients', left ? 'waiting' : 'not reached']);
+  return h('ol.stages', { 'aria-label': 'Stages' }, steps.map(([kind, name, note]) => h('li', { class: kind }, h('code', name), h('small', note))));
 }

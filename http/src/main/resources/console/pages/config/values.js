@@ -1,11 +1,16 @@
 // All values as a list that is searched, and the one that is chosen.
-import { follow, get } from '../../lib/api.js';
+import { follow } from '../../lib/api.js';
 import { calmly, fill, h } from '../../lib/dom.js';
 import { icon } from '../../lib/icons.js';
+import { toJson } from '../../lib/json.js';
 import { longList } from '../../lib/list.js';
-import { ask, button, empty, failure, field, loading, tell } from '../../lib/parts.js';
+import { ask, badge, button, copyable, empty, failure, field, loading, tell } from '../../lib/parts.js';
 import { entryView } from './entry.js';
 import { basket, publish } from './publish.js';
+import { withoutSecrets } from './sealed.js';
+import { asFolder, readPrefixes } from './stored.js';
+import { textView } from './text.js';
+import { watchRollouts } from './underway.js';
 
 const ROW_HEIGHT = 28;
 
@@ -17,17 +22,18 @@ export function values({ place, actions, params, signal, go }) {
   fill(place, columns);
   let all = [];
   let rows = [];
+  let rollouts = new Map();
   let shown = { leave: new AbortController() };
   signal.addEventListener('abort', () => shown.leave.abort());
   const list = longList({
-    label: 'Values', rowHeight: ROW_HEIGHT, onopen: (at) => go({ path: rows[at][0], tab: null }),
-    row: (at) => [icon('file'), h('span.name', rows[at][0]), h('span.end.soft.value', rows[at][1])],
+    label: 'Values', rowHeight: ROW_HEIGHT, onopen: (at) => go({ path: rows[at][0], tab: null, yaml: null }),
+    row: (at) => [icon('file'), h('span.name', rows[at][0]), rollouts.has(rows[at][0]) && badge('roll-out', 'warn'), h('span.end.soft.value', rows[at][1])],
   });
 
   async function load() {
     try {
-      const found = await get('/v1/config', { prefix: params.get('prefix') }, signal);
-      all = Object.entries(found).map(([path, value]) => [path, JSON.stringify(value)]);
+      const { entries } = await readPrefixes([params.get('prefix') ?? ''], signal);
+      all = [...entries].map(([path, value]) => [path, withoutSecrets(toJson(value))]);
       filter();
     } catch (problem) {
       if (!signal.aborted) fill(side, failure(problem, load), prefixForm());
@@ -55,7 +61,20 @@ export function values({ place, actions, params, signal, go }) {
   async function create() {
     const name = h('input', { required: true, spellcheck: 'false', placeholder: 'shop/limits' });
     const path = await ask({ title: 'New value', action: 'Go on', body: field('Path', name, 'Slashes make folders. Nothing is published yet.'), act: () => name.value });
-    if (path) go({ path, tab: 'edit' });
+    if (path) go({ path, tab: 'edit', yaml: null });
+  }
+
+  async function editPrefix() {
+    const name = h('input', { required: true, spellcheck: 'false', placeholder: 'shop/', value: params.get('yaml') ?? params.get('path')?.replace(/[^/]*$/, '') ?? '' });
+    const prefix = await ask({ title: 'Edit a prefix as YAML', action: 'Go on', body: field('Prefix', name, 'All values below it become one text.'), act: () => asFolder(name.value) || '/' });
+    if (prefix) go({ yaml: prefix, path: null, tab: null });
+  }
+
+  function prefixView(prefix) {
+    const content = h('div.layer');
+    const buttons = h('div.actions');
+    fill(detail, h('header.title', button('', () => go({ yaml: null }), { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(prefix || '/'), buttons), content);
+    textView({ place: content, actions: buttons, prefix, signal: shown.leave.signal, published: load });
   }
 
   function tools() {
@@ -63,17 +82,19 @@ export function values({ place, actions, params, signal, go }) {
     fill(actions, count > 0 && button(`Release of ${count}…`, async () => {
       if (await publish([...basket.values()]).catch(tell)) { shown.path = null; load(); update(params); }
       tools();
-    }), button('New value', create, { icon: 'plus', kind: 'primary' }));
+    }), button('Edit as YAML…', editPrefix, { icon: 'edit' }), button('New value', create, { icon: 'plus', kind: 'primary' }));
   }
 
   function update(next) {
     params = next;
     const path = params.get('path');
-    if (shown.path !== path) {
+    const yaml = params.get('yaml');
+    if (shown.path !== path || shown.yaml !== yaml) {
       shown.leave.abort();
-      shown = { path, leave: new AbortController() };
-      columns.classList.toggle('chosen', path !== null);
-      if (path === null) fill(detail, empty('Nothing chosen', 'Choose a value to see who applied it, who refused it and why.'));
+      shown = { path, yaml, leave: new AbortController() };
+      columns.classList.toggle('chosen', path !== null || yaml !== null);
+      if (yaml !== null) prefixView(asFolder(yaml));
+      else if (path === null) fill(detail, empty('Nothing chosen', 'Choose a value to see who applied it, who refused it and why.'));
       else shown.update = entryView(detail, path, params, { signal: shown.leave.signal, go, tools });
     } else shown.update?.(params);
     if (all.length) filter();
@@ -81,6 +102,7 @@ export function values({ place, actions, params, signal, go }) {
   tools();
   load();
   update(params);
+  watchRollouts(signal, (active) => { rollouts = active; list.refresh(); });
   follow('/v1/config-watch', { prefix: params.get('prefix') ?? '' }, { signal, told: calmly(200, load) }).catch(() => { /* the list is as it was loaded */ });
   return update;
 }

@@ -3,6 +3,7 @@ package dev.parley.http.cli;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.parley.http.cli.Chromium.assertReadable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,12 +12,14 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
 import dev.parley.http.TestPorts;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica.Result;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +53,9 @@ final class ConsoleBrowserTest {
 
     /** Behind "g", of pages whose first one opens another. */
     private static final Map<String, String> LETTERS = Map.of("Coordination", "l", "Proof", "r");
+
+    /** Hints of other fields mention stages, too. */
+    private static final Pattern STAGES = Pattern.compile("^Stages");
 
     @TempDir
     static Path directory;
@@ -102,6 +108,32 @@ final class ConsoleBrowserTest {
     private void choose(String command) {
         page.getByRole(AriaRole.MENUITEM, new Page.GetByRoleOptions().setName(command))
                 .click();
+    }
+
+    private Locator dialog() {
+        return page.getByRole(AriaRole.DIALOG);
+    }
+
+    private Locator row(String text) {
+        return page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText(text));
+    }
+
+    private void upload(String name, String text) {
+        dialog().locator("input[type=file]")
+                .setInputFiles(new FilePayload(name, "text/plain", text.getBytes(StandardCharsets.UTF_8)));
+        button("Show the plan").click();
+    }
+
+    /** Stores a secret as the command line does. @return its sealed text, as JSON */
+    private static String putSecret(String layer, String name) {
+        String answer = others("POST", "/v1/config-seals", "{\"layer\":\"" + layer + "\",\"value\":\"hunter2\"}");
+        String sealed = answer.replaceAll("(?s).*(\"parley-sealed:[^\"]+\").*", "$1");
+        others("PUT", "/v1/config/" + layer + name, sealed);
+        return sealed;
+    }
+
+    private void assertNoSealedText() {
+        assertFalse(page.content().contains("parley-sealed"), page::url);
     }
 
     /** What somebody else does. */
@@ -256,12 +288,140 @@ final class ConsoleBrowserTest {
                 "/v1/config-acks",
                 "{\"client\":\"web-17\",\"path\":\"shop/limits\",\"revision\":" + revision
                         + ",\"status\":\"rejected\",\"reason\":\"<b>day</b> is above 1000\"}");
-        assertThat(page.getByText(Pattern.compile("web-17 refused revision [\\d,]+: <b>day</b> is above 1000")))
+        assertThat(page.getByText(Pattern.compile("web-17 refused revision \\d+: <b>day</b> is above 1000")))
                 .isVisible();
         button("History").click();
         assertThat(page.getByText("more for all")).isVisible();
         assertThat(page.getByText("n1 ack")).isVisible();
         assertReadable(page);
+    }
+
+    @Test
+    @DisplayName("a file is uploaded, one of its values is promoted in stages, and the roll-out is followed to its end")
+    void aFileIsUploadedAndAValueIsPromotedAndRolledOut() {
+        others("PUT", "/v1/config/orders/prod/db/pool", "20");
+        others("PUT", "/v1/config/orders/test/obsolete", "true");
+        putSecret("orders/test/", "db/password");
+        visit("config");
+        assertThat(page.getByRole(AriaRole.TREE)).containsText("orders");
+        button("Upload a file…").click();
+        upload("orders.toml", "pool = 10");
+        assertThat(dialog()).containsText("parley config apply");
+        upload("orders.yml", """
+                db: {pool: 10, timeout: 1.10}
+                country: no
+                ---
+                spring.config.activate.on-profile: test
+                db:
+                  pool: 12345678901234567890
+                banner: <b>test</b>
+                """);
+        assertThat(dialog()).containsText("no is read as false");
+        assertThat(dialog()).containsText("5 to add, 0 to change, 0 to delete");
+        dialog().getByLabel("Also delete 1 value").check();
+        assertThat(dialog()).containsText("5 to add, 0 to change, 1 to delete");
+        assertThat(dialog()).containsText("The dry run passed");
+        assertReadable(page);
+        assertEquals("{}", read("/v1/config?prefix=orders/_base/"));
+        button("Publish").click();
+        assertThat(row("db.timeout")).containsText("1.10");
+        assertEquals(
+                "{\"orders/_base/country\":false,\"orders/_base/db/pool\":10,\"orders/_base/db/timeout\":1.10}",
+                read("/v1/config?prefix=orders/_base/"));
+        assertEquals(404, others.get(THEIRS, "/v1/config/orders/test/obsolete").status());
+
+        page.getByRole(AriaRole.TREEITEM, new Page.GetByRoleOptions().setName("orders test"))
+                .click();
+        assertThat(row("db.pool").getByRole(AriaRole.CELL))
+                .hasText(new String[] {"db.pool", "12345678901234567890", "orders/test", "orders/_base"});
+        assertThat(row("db.password")).containsText("sealed");
+        assertThat(row("banner")).containsText("<b>test</b>");
+        assertNoSealedText();
+        assertReadable(page);
+
+        button("Promote").click();
+        assertThat(page.getByLabel("db.password")).isDisabled();
+        assertThat(page.getByText("A sealed value belongs to its layer and cannot be promoted."))
+                .isVisible();
+        page.getByLabel("db.pool").check();
+        assertNoSealedText();
+        assertReadable(page);
+        button("Promote 1 value…").click();
+        dialog().getByLabel(STAGES).fill("10% for 5m");
+        button("Publish").click();
+        assertThat(dialog()).containsText("such as 5%:10m");
+        dialog().getByLabel(STAGES).fill("zone=a:1h 50%,zone=b:1h");
+        button("Publish").click();
+        assertThat(dialog()).hasCount(0);
+        assertEquals("{\"orders/prod/db/pool\":20}", read("/v1/config?prefix=orders/prod/"));
+        assertEquals(
+                "{\"orders/prod/db/pool\":12345678901234567890}",
+                read("/v1/config?prefix=orders/prod/&client=web-1,zone=a"));
+
+        visit("config?app=orders&profile=prod");
+        assertThat(page.getByText("is under way, at stage 1 of 2")).isVisible();
+        row("db.pool")
+                .getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName("roll-out"))
+                .click();
+        Locator rollout = page.locator(".rollout");
+        assertThat(rollout).containsText(Pattern.compile("Roll-out \\d+running.*Started .* by console"));
+        assertThat(rollout.getByRole(AriaRole.LISTITEM)).containsText(new String[] {"zone=a:1h", "50%,zone=b:1h"});
+        assertThat(rollout.getByRole(AriaRole.CELL))
+                .containsText(new String[] {"orders/prod/db/pool", "20", "12345678901234567890", "web-1"});
+        assertReadable(page);
+        button("Finish…").click();
+        button("Finish").click();
+        assertThat(rollout).containsText(Pattern.compile("Roll-out \\d+finished"));
+        assertEquals("12345678901234567890", read("/v1/config/orders/prod/db/pool"));
+
+        button("New roll-out").click();
+        dialog().getByLabel("Path").fill("orders/prod/db/pool");
+        dialog().getByLabel("New value").fill("30");
+        dialog().getByLabel(STAGES).fill("5%:1h");
+        button("Start").click();
+        assertThat(rollout).containsText("5%:1hrunning");
+    }
+
+    @Test
+    @DisplayName("editing a prefix as YAML changes only what was edited, keeps secrets, and overwrites nothing unseen")
+    void aPrefixIsEditedAsYaml() {
+        others("PUT", "/v1/config/billing/prod/limits", "{\"day\":1.50}");
+        others("PUT", "/v1/config/billing/prod/country", "\"no\"");
+        others("PUT", "/v1/config/billing/prod/old", "1");
+        String sealed = putSecret("billing/prod/", "password");
+        visit("config?app=billing&profile=prod&tab=yaml");
+        Locator yaml = page.getByLabel("YAML of billing/prod/");
+        assertThat(yaml).hasValue("country: \"no\"\nlimits:\n  day: 1.50\nold: 1\npassword: (sealed)\n");
+        assertReadable(page);
+        yaml.fill("a: 1\na: 2\n");
+        assertThat(page.getByText("Line 2: The key a occurs twice")).isVisible();
+        yaml.fill("country: \"no\"\nlimits:\n  day: 2.50\ndb:\n  password: (sealed)\n");
+        others("PUT", "/v1/config/billing/prod/country", "\"se\"");
+        button("Review…").click();
+        assertThat(dialog()).containsText("1 to add, 1 to change, 2 to delete");
+        assertThat(dialog()).containsText("The dry run passed");
+        assertNoSealedText();
+
+        others("PUT", "/v1/config/billing/prod/old", "2");
+        button("Publish").click();
+        assertThat(dialog()).containsText("Somebody changed these values after this plan was made");
+        assertEquals("2", read("/v1/config/billing/prod/old"));
+        button("Cancel").click();
+        button("Review…").click();
+        assertThat(dialog()).containsText("Somebody changed billing/prod/old while you were editing");
+        button("Publish").click();
+        assertThat(yaml).hasValue(Pattern.compile("^country: se"));
+        assertEquals(
+                "{\"billing/prod/country\":\"se\",\"billing/prod/db/password\":" + sealed
+                        + ",\"billing/prod/limits\":{\"day\":2.50}}",
+                read("/v1/config?prefix=billing/prod/"));
+
+        visit("config?path=billing/prod/db/password");
+        assertThat(value()).hasValue("\"(sealed)\"");
+        assertThat(page.getByRole(AriaRole.LISTBOX)).containsText("(sealed)");
+        button("History").click();
+        assertThat(page.locator(".diff")).containsText("(sealed)");
+        assertNoSealedText();
     }
 
     @Test

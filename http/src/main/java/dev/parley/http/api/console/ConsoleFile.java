@@ -39,20 +39,32 @@ record ConsoleFile(String type, Form plain, Form packed) {
     /** Without dots, so that no name leads out of the folder. */
     private static final Pattern NAME = Pattern.compile("(?:[a-z0-9-]+/)*[a-z0-9-]+\\.(html|css|js|svg)");
 
+    /** The modules of the YAML library. Only one of its folders has a dot in its name. */
+    private static final Pattern YAML_MODULE =
+            Pattern.compile("webjars/yaml/((?:[a-z]+/|yaml-1\\.1/){0,4}[A-Za-z-]+\\.js)");
+
+    /** The version must be the one in {@code pom.xml}; {@code ConsoleResourceTest} fails otherwise. */
+    private static final String YAML_WEBJAR = "/META-INF/resources/webjars/yaml/2.3.1/browser/";
+
     private static final Pattern GZIP = Pattern.compile("(?i)\\s*gzip\\s*(?:;\\s*q=(?!0(?:\\.0*)?\\s*$).*)?");
 
     /** Reads a file. Empty when there is none of this name. */
     static Optional<ConsoleFile> load(String name) {
-        var known = NAME.matcher(name);
-        if (!known.matches()) {
-            return Optional.empty();
+        var module = YAML_MODULE.matcher(name);
+        if (module.matches()) {
+            return read(YAML_WEBJAR + module.group(1), "js");
         }
-        try (InputStream in = ConsoleFile.class.getResourceAsStream("/console/" + name)) {
+        var known = NAME.matcher(name);
+        return known.matches() ? read("/console/" + name, known.group(1)) : Optional.empty();
+    }
+
+    private static Optional<ConsoleFile> read(String resource, String extension) {
+        try (InputStream in = ConsoleFile.class.getResourceAsStream(resource)) {
             if (in == null) {
                 return Optional.empty();
             }
             byte[] content = in.readAllBytes();
-            String type = TYPES.getOrDefault(known.group(1), "application/octet-stream");
+            String type = TYPES.getOrDefault(extension, "application/octet-stream");
             return Optional.of(new ConsoleFile(type, Form.of(content), Form.of(gzip(content))));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -77,6 +77,19 @@ final class ConsoleResourceTest {
     }
 
     @Test
+    @DisplayName("the browser modules of the YAML library are served from its webjar, and nothing else of it")
+    void theYamlLibraryIsServed() {
+        for (String module : List.of("index.js", "dist/nodes/YAMLMap.js", "dist/schema/yaml-1.1/bool.js")) {
+            HttpReply reply = server.get("/console/webjars/yaml/" + module);
+            assertEquals(200, reply.status(), module);
+            assertEquals(Optional.of("text/javascript; charset=utf-8"), reply.header("Content-Type"));
+        }
+        for (String other : List.of("package.json", "../util.js", "%2e%2e/util.js", "dist/", "missing.js")) {
+            assertEquals(404, server.get("/console/webjars/yaml/" + other).status(), other);
+        }
+    }
+
+    @Test
     @DisplayName("all files together are small on the wire, unpack to what is stored, and are not sent twice")
     void filesAreCompressedAndKnownToWhoHasThem() throws Exception {
         int wire = 0;

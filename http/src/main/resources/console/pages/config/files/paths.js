@@ -1,0 +1,67 @@
+// Between nested values, as files have them, and entries with paths.
+
+/** In a path, ~1 stands for a slash inside a key, and ~0 for a tilde. */
+const segmentOf = (key) => key.replaceAll('~', '~0').replaceAll('/', '~1');
+export const keyOf = (segment) => segment.replaceAll('~1', '/').replaceAll('~0', '~');
+
+/** The name that a program sees for a path relative to its layer: db.pool for db/pool. A key in brackets joins without a dot. */
+export const nameOf = (path) => path.split('/').map(keyOf).reduce((name, key) => name + (key.startsWith('[') ? '' : '.') + key);
+
+/** What is always replaced as a whole: db/pool and db.pool are one setting, and so are hosts and every hosts[n]. */
+export const settingOf = (path) => nameOf(path).replace(/\[\d+\].*/s, '');
+
+/** The paths above this one, shortest first. A node stores no entry below another. */
+export const pathsAbove = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+
+/** @param values [path, value] pairs, relative to a layer. @returns a Map from each setting to a Map of its values */
+export function bySetting(values) {
+  const settings = new Map();
+  for (const [path, value] of values) settings.set(settingOf(path), (settings.get(settingOf(path)) ?? new Map()).set(path, value));
+  return settings;
+}
+
+/** The entries below a prefix, by the rest of their paths. */
+export const relativeTo = (prefix, entries) => new Map([...entries].filter(([path]) => path.startsWith(prefix)).map(([path, value]) => [path.slice(prefix.length), value]));
+
+/** Nesting becomes slashes, and dots in keys stay. Lists and empty objects are single values. @returns a Map from path to value */
+export function flatten(tree, prefix, entries = new Map()) {
+  for (const [key, value] of tree) {
+    if (value instanceof Map && value.size) flatten(value, `${prefix}${segmentOf(key)}/`, entries);
+    else entries.set(prefix + segmentOf(key), value);
+  }
+  return entries;
+}
+
+/**
+ * The entries below a prefix as one tree, for editing.
+ * @returns { tree, entriesOf(tree) }. Unlike `flatten`, `entriesOf` keeps the stored layout, because programs read these paths: an entry
+ *     whose value is an object stays one entry, and a path with a plain tilde keeps its spelling.
+ * @throws Error if two paths would have the same keys
+ */
+export function nest(entries, prefix) {
+  const tree = new Map();
+  /** From the path that `flatten` would give to the stored one, for entries and the folders above them. */
+  const spellings = new Map();
+  for (const [path, value] of entries) {
+    let [branch, stored, canonical] = [tree, prefix, prefix];
+    path.slice(prefix.length).split('/').forEach((segment, index, { length }) => {
+      const key = keyOf(segment);
+      [stored, canonical] = [stored + segment, canonical + segmentOf(key)];
+      if ((spellings.get(canonical) ?? stored) !== stored) throw new Error(`${stored} and ${spellings.get(canonical)} would be the same key in YAML.`);
+      spellings.set(canonical, stored);
+      if (!branch.has(key)) branch.set(key, index === length - 1 ? value : new Map());
+      [branch, stored, canonical] = [branch.get(key), `${stored}/`, `${canonical}/`];
+    });
+  }
+
+  function entriesOf(branch, stored = prefix, canonical = prefix, result = new Map()) {
+    for (const [key, value] of branch) {
+      const path = spellings.get(canonical + segmentOf(key)) ?? stored + segmentOf(key);
+      const isEntry = !(value instanceof Map) || !value.size || entries.get(path)?.size > 0;
+      if (isEntry) result.set(path, value);
+      else entriesOf(value, `${path}/`, `${canonical}${segmentOf(key)}/`, result);
+    }
+    return result;
+  }
+  return { tree, entriesOf: (edited) => entriesOf(edited) };
+}

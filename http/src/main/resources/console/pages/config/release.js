@@ -1,0 +1,72 @@
+// Sends changes as one release or as a roll-out, and asks the user how.
+import { write } from '../../lib/api.js';
+import { h } from '../../lib/dom.js';
+import { field, toast } from '../../lib/parts.js';
+
+const HEADERS = { 'Content-Type': 'application/json', 'Parley-Author': 'console' };
+
+/** Reads one stage as the option --stage does: zone=a:5m, 50%:10m or 50%,zone=b:1h. The node checks labels and durations. */
+function stageOf(text) {
+  const colon = text.lastIndexOf(':');
+  if (colon < 1) throw new Error(`A stage says who gets the change and for how long, such as 5%:10m or zone=a:30m, but one is "${text}". Nothing was changed.`);
+  const stage = { for: text.slice(colon + 1) };
+  const labels = [];
+  for (const part of text.slice(0, colon).split(',')) {
+    if (/^\d{1,3}%$/.test(part)) stage.percent = parseInt(part, 10);
+    else labels.push(part);
+  }
+  return labels.length ? { ...stage, labels: labels.join(',') } : stage;
+}
+
+/** A stage of the API, written as on the command line. */
+export function stageText({ percent, labels, for: length }) {
+  return `${[(percent < 100 || !labels) && `${percent}%`, labels].filter(Boolean).join(',')}:${length}`;
+}
+
+/** Values are sent as they were written, including numbers that JavaScript cannot hold. */
+function bodyOf(changes, fields) {
+  const items = changes.map(({ path, text }) => `{"path":${JSON.stringify(path)},${text === null ? '"delete":true' : `"value":${text}`}}`);
+  return `{"changes":[${items.join(',')}],${JSON.stringify(fields).slice(1)}`;
+}
+
+/** Asks the node whether it would accept the release, without making a revision. @throws Problem */
+export function dryRun(changes, unchanged) {
+  return write('POST', '/v1/config-releases', { body: bodyOf(changes, { unchanged }), params: { dry_run: true }, headers: HEADERS });
+}
+
+/**
+ * The fields at the end of every dialog that publishes.
+ * @param options.staged whether stages are required
+ * @param options.silent how many silent clients stop a roll-out, unless the user changes it
+ * @returns { node, send(changes, { unchanged, headers }) }; changes are [{ path, text }], with a JSON text, or null to delete the path
+ */
+export function releaseForm({ staged = false, silent: silentDefault = '0' } = {}) {
+  const comment = h('input', { maxlength: 1000, placeholder: 'Why?' });
+  const stages = h('input.mono', { spellcheck: 'false', required: staged, placeholder: staged ? null : 'None: all clients at once', oninput: showOptions });
+  const applied = h('select', [['none', 'Do not wait'], ['majority', 'A majority of the nodes'], ['all', 'All nodes']].map(([value, text]) => h('option', { value }, text)));
+  const rejected = h('input', { value: '1' });
+  const silent = h('input', { value: silentDefault });
+  const releaseOptions = h('div.pair', field('Wait until it is applied by', applied));
+  const rolloutOptions = h('div.pair',
+    field('Stop if this many clients reject it', rejected, 'A number, or a percentage such as 20%'),
+    field('Stop if this many clients stay silent', silent, 'They read the change, but report nothing by the end of a stage. 0 turns this off.'));
+
+  function showOptions() {
+    releaseOptions.hidden = staged || stages.value.trim() !== '';
+    rolloutOptions.hidden = !releaseOptions.hidden;
+  }
+
+  async function send(changes, { unchanged, headers } = {}) {
+    const rollout = releaseOptions.hidden && { stages: stages.value.trim().split(/\s+/).map(stageOf), stop_when: { rejected: rejected.value, silent: silent.value } };
+    const done = await write('POST', rollout ? '/v1/config-rollouts' : '/v1/config-releases', {
+      body: bodyOf(changes, { comment: comment.value, unchanged, ...rollout }), params: rollout ? {} : { applied: applied.value }, headers: { ...HEADERS, ...headers },
+    });
+    if (rollout) toast(`Roll-out ${done.id} has started`);
+    else toast(`Published as revision ${done.revision}${done.pending ? `. Not yet applied by ${done.pending.join(', ')}` : ''}`);
+    return done;
+  }
+
+  showOptions();
+  const hint = ['As on the command line, separated by spaces: ', h('code', 'zone=a:5m 50%:10m')];
+  return { node: [h('div.pair', field('Comment', comment), field('Stages', stages, hint)), releaseOptions, rolloutOptions], send };
+}

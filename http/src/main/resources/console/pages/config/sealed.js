@@ -1,0 +1,53 @@
+// Secrets. The console never opens one, and shows a placeholder instead of its sealed text.
+import { diff } from '../../lib/diff.js';
+import { h } from '../../lib/dom.js';
+import { toJson } from '../../lib/json.js';
+
+/** A string in a JSON text. Matching whole strings keeps the pattern from starting inside another one. */
+const STRING = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
+
+export const isSealed = (value) => typeof value === 'string' && value.startsWith('parley-sealed:');
+
+/** Compares the decoded string, because a client may have stored it with escapes. */
+function isSealedToken(token) {
+  try {
+    return isSealed(JSON.parse(token));
+  } catch {
+    return false; // a draft need not be valid JSON
+  }
+}
+
+export const holdsSecret = (value) => (toJson(value).match(STRING) ?? []).some(isSealedToken);
+
+/** For display only: all secrets in the JSON text get the same placeholder. */
+export const withoutSecrets = (json) => json.replace(STRING, (token) => (isSealedToken(token) ? '"(sealed)"' : token));
+
+/**
+ * Placeholders that can be turned back, for editors and comparisons. Each secret in the JSON texts gets its own: "(sealed)", "(sealed 2)"
+ * and so on, skipping those that the texts contain as ordinary strings.
+ * @returns { hide(json), restore(json) }
+ */
+export function placeholders(...texts) {
+  const tokens = new Set(texts.flatMap((text) => text.match(STRING) ?? []));
+  const hidden = new Map();
+  let count = 0;
+  for (const token of [...tokens].filter(isSealedToken)) {
+    let placeholder;
+    do placeholder = ++count === 1 ? '"(sealed)"' : `"(sealed ${count})"`; while (tokens.has(placeholder));
+    hidden.set(token, placeholder);
+  }
+  const restored = new Map([...hidden].map(([token, placeholder]) => [placeholder, token]));
+  const replacing = (replacements) => (json) => json.replace(STRING, (token) => replacements.get(token) ?? token);
+  return { hide: replacing(hidden), restore: replacing(restored) };
+}
+
+/** Explains the placeholders above an editor. */
+export function secretsHint() {
+  return h('p.hint.soft', 'Leave ', h('code', '(sealed)'), ' in place to keep a secret. To set a new one, use ', h('code', 'parley config set <path> --secret'), '.');
+}
+
+/** As `diff`, for two JSON texts. A secret that was replaced shows as a change. */
+export function diffWithoutSecrets(before, after, labels) {
+  const { hide } = placeholders(before, after);
+  return diff(hide(before), hide(after), labels);
+}

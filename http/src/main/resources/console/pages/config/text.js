@@ -1,0 +1,93 @@
+// All values below a prefix as one YAML text to edit.
+import { fill, h } from '../../lib/dom.js';
+import { editor } from '../../lib/editor.js';
+import { parseJson, sameJson, toJson } from '../../lib/json.js';
+import { button, failure, loading, tell, toast } from '../../lib/parts.js';
+import { pathsText } from './cells.js';
+import { colourYaml } from './files/colours.js';
+import { FileFault } from './files/faults.js';
+import { nest } from './files/paths.js';
+import { changesBetween, changesToReplace, review } from './plan.js';
+import { holdsSecret, placeholders, secretsHint } from './sealed.js';
+import { readPrefixes } from './stored.js';
+import { rolloutNotices, watchRollouts } from './underway.js';
+
+/** What was edited and not published, by prefix: { text, entries }, with the entries that the text was made from. */
+const drafts = new Map();
+addEventListener('beforeunload', (event) => { if (drafts.size) event.preventDefault(); });
+
+export function textView({ place, actions, prefix, signal, published }) {
+  const notices = h('div', { role: 'status' });
+
+  async function load() {
+    fill(place, loading('The values'));
+    fill(actions);
+    try {
+      const [yaml, { entries }] = await Promise.all([import('./files/yaml.js'), drafts.get(prefix) ?? readPrefixes([prefix], signal)]);
+      if (!signal.aborted) edit(yaml, entries);
+    } catch (problem) {
+      if (!signal.aborted) fill(place, failure(problem, load));
+    }
+  }
+
+  function edit({ readYaml, writeYaml }, entries) {
+    const { tree, entriesOf } = nest(entries, prefix);
+    const { hide, restore } = placeholders(toJson(tree));
+    const original = writeYaml(parseJson(hide(toJson(tree))));
+
+    function read(source, warn) {
+      const [first, second] = readYaml(source, warn);
+      if (second) throw new FileFault(second.line, 'A prefix is a single YAML document');
+      return first?.value ?? new Map();
+    }
+
+    function fault(source) {
+      try {
+        read(source);
+        return null;
+      } catch (problem) {
+        return { line: problem.line ?? 1, message: problem.message };
+      }
+    }
+
+    const text = editor({
+      label: `YAML of ${prefix}`, value: drafts.get(prefix)?.text ?? original, syntax: { colour: colourYaml, fault, opensBlock: /:\s*[|>]?[-+]?\s*$/ },
+      onchange(value) {
+        if (value === original) drafts.delete(prefix);
+        else drafts.set(prefix, { text: value, entries });
+      },
+    });
+
+    /** Only the user's own edits are applied, so what others have changed in the meantime stays. */
+    async function save() {
+      if (text.fault) throw new Error(`Line ${text.fault.line}: ${text.fault.message}. Nothing was changed.`);
+      const warnings = [];
+      const edited = entriesOf(parseJson(restore(toJson(read(text.value, (line, sentence) => warnings.push(`Line ${line}: ${sentence}`))))));
+      const edits = changesToReplace(entries, edited);
+      const now = await readPrefixes([prefix], signal);
+      const changes = changesBetween(now.entries, edits.map(({ path, after }) => [path, after]));
+      if (!changes.length) {
+        toast('Nothing differs from what is published');
+        return;
+      }
+      const overwritten = changes.filter(({ path, before }) => !sameJson(before, entries.get(path))).map(({ path }) => path);
+      if (overwritten.length) warnings.unshift(`Somebody changed ${pathsText(overwritten)} while you were editing. The old value below is theirs.`);
+      if (!(await review({ title: `Publish ${prefix}`, changes, prefixes: [prefix], revision: now.revision, warnings }))) return;
+      discard();
+      published();
+    }
+
+    fill(actions, button('Discard', discard), button('Review…', () => save().catch(tell), { kind: 'primary' }));
+    fill(place, notices,
+      h('p.hint.soft', 'The values stored below ', h('code', prefix || '/'), '. Removing a key deletes its value. Comments are not stored.'),
+      holdsSecret(tree) && secretsHint(), text.node);
+  }
+
+  function discard() {
+    drafts.delete(prefix);
+    load();
+  }
+
+  load();
+  watchRollouts(signal, (active) => fill(notices, rolloutNotices(active, (path) => path.startsWith(prefix))));
+}

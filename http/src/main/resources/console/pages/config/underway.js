@@ -1,0 +1,33 @@
+// Tells views of values which of their paths are being rolled out.
+import { get } from '../../lib/api.js';
+import { h, repeat } from '../../lib/dom.js';
+import { pathsText } from './cells.js';
+
+/** Calls `changed` with a Map from path to roll-out whenever a running or paused roll-out starts, advances or ends. */
+export function watchRollouts(signal, changed) {
+  let last = '[]';
+  repeat(2000, signal, async () => {
+    const answer = await get('/v1/config-rollouts', {}, signal).catch(() => null);
+    if (!answer) return; // keep the last known state
+    const active = answer.items.filter(({ state }) => state === 'running' || state === 'paused');
+    const state = JSON.stringify(active.map((rollout) => [rollout.id, rollout.state, rollout.stage]));
+    if (state === last) return;
+    last = state;
+    changed(new Map(active.flatMap((rollout) => rollout.paths.map((path) => [path, rollout]))));
+  });
+}
+
+const addressOf = ({ id }) => `config?view=rollouts&rollout=${id}`;
+
+export const rolloutBadge = (rollout) => h('a.badge.warn', { href: addressOf(rollout) }, `roll-out ${rollout.id}`);
+
+/** One notice for each active roll-out that changes a path which the view `shows`. */
+export function rolloutNotices(active, shows) {
+  return [...new Set(active.values())].filter(({ paths }) => paths.some(shows)).map((rollout) => rolloutNotice(rollout, pathsText(rollout.paths.filter(shows))));
+}
+
+function rolloutNotice(rollout, subject) {
+  return h('p.notice.warn', h('span',
+    h('a', { href: addressOf(rollout) }, `Roll-out ${rollout.id}`),
+    ` of ${subject} is under way${rollout.state === 'paused' ? ' and paused' : ''}, at stage ${rollout.stage} of ${rollout.stages.length}. This page shows the stable value until it finishes.`));
+}
