@@ -2,9 +2,11 @@ package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.NodeCertificates;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.config.ProfileOption;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
@@ -18,8 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -221,7 +225,7 @@ final class UserCommands {
             name = "new",
             description =
                     "Makes a user that may use everything whose name is that of the application, or begins with it and"
-                            + " a slash or a dash.")
+                            + " a slash or a dash. With --profile, the user is named <name>.<profile> and can only read the configuration and the secrets of those layers.")
     static final class NewApp extends AccessCommands.Asking {
         private static final List<String> KINDS =
                 List.of("key", "config", "lock", "process", "ledger", "channel", "group", "chat");
@@ -232,6 +236,9 @@ final class UserCommands {
         @Option(names = "--out", paramLabel = "<file>", required = true, description = "Gets the token; a new file.")
         Path out = Path.of("");
 
+        @Mixin
+        ProfileOption profiles = new ProfileOption();
+
         NewApp(Terminal terminal) {
             super(terminal);
         }
@@ -239,15 +246,34 @@ final class UserCommands {
         @Override
         public void run() {
             AccessFile.requireNew(out);
-            List<String> permissions = KINDS.stream()
+            List<String> active = profiles.profiles();
+            // Each environment has a user of its own, so that the token of one never gains the permissions of another.
+            String user = active.isEmpty() ? name : name + "." + String.join(".", active);
+            putRole("app-" + user, active.isEmpty() ? everything() : layers(active));
+            putUser(user, List.of("app-" + user));
+            makeToken(user, "", out);
+            tell("user", user, "user " + user + ", token in " + out);
+        }
+
+        private List<String> everything() {
+            return KINDS.stream()
                     .flatMap(kind -> List.of("read", "write").stream()
                             .flatMap(verb -> List.of(name, name + "/*", name + "-*").stream()
                                     .map(names -> verb + " " + kind + " " + names)))
                     .toList();
-            putRole("app-" + name, permissions);
-            putUser(name, List.of("app-" + name));
-            makeToken(name, "", out);
-            tell("user", name, "user " + name + ", token in " + out);
+        }
+
+        /** Spring Boot also asks for the profile {@code default}, whichever profiles are active. */
+        private List<String> layers(List<String> active) {
+            if (!LayerNames.isApplication(name) || !active.stream().allMatch(LayerNames::isProfile)) {
+                throw new CommandFailure(
+                        ExitCode.USAGE, "the names of an application and its profiles must be " + LayerNames.RULE);
+            }
+            List<String> readable = Stream.concat(active.stream(), Stream.of(LayerNames.DEFAULT))
+                    .toList();
+            return LayerNames.prefixes(List.of(name), readable).stream()
+                    .flatMap(layer -> Stream.of("read config " + layer + "*", "read secret " + layer + "*"))
+                    .toList();
         }
     }
 

@@ -32,6 +32,11 @@ final class FuzzRequests {
             "/v1/members/",
             "/v1/status",
             "/v1/openapi.json",
+            "/v1/config-apps",
+            "/v1/config-apps/",
+            "/v1/config-seals",
+            "/spring/",
+            "/spring/a/",
             "/livez",
             "/readyz",
             "/",
@@ -212,6 +217,9 @@ final class FuzzRequests {
 
     /** Those that begin a stream, which a test over the network would have to wait for, and those of other routes. */
     private static final List<String> MORE_PARAMETERS = List.of(
+            "profiles",
+            "relative",
+            "secrets",
             "key",
             "path",
             "from",

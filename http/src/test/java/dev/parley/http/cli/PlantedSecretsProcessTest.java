@@ -32,6 +32,7 @@ final class PlantedSecretsProcessTest {
     private static final String SIGNING_KEY = "planted-key-of-signatures";
     private static final String URL_TOKEN = "planted-token-in-a-url";
     private static final String PASSWORD = "planted-password";
+    private static final String SEALED_VALUE = "planted-sealed-value";
     private static final String WRONG = "planted-wrong-secret";
 
     @TempDir
@@ -71,12 +72,14 @@ final class PlantedSecretsProcessTest {
             failToJoin();
             damageTheCertificate();
             useAndMistypeCredentials();
+            storeAndOpenASealedValue();
             backUp();
             haveAHookRefused();
             ParleyProcess.await("a refused certificate", () -> asAdmin("GET", "/v1/events", "")
                     .contains("certificate_refused"));
 
             readTheNode();
+            searchTheReplicatedLog();
             places.put("output", cluster.out() + " " + cluster.err());
             readCommandLines(ProcessHandle.of(cluster.pid()).orElseThrow());
             places.forEach((place, text) -> secrets.forEach(
@@ -177,6 +180,32 @@ final class PlantedSecretsProcessTest {
         refused("PUT", "/v1/access/users/eve", "{\"password\":\"" + PASSWORD, admin);
         refused("GET", "/internal/v1/freshness", "", "Parley-Cluster-Secret: " + WRONG);
         refused("GET", "/v1/none", "", admin);
+    }
+
+    private void storeAndOpenASealedValue() throws IOException {
+        secrets.put("a sealed value", SEALED_VALUE);
+        secrets.put("the sealing key", read("config.key").strip());
+        String body = "{\"layer\":\"orders/prod/\",\"value\":\"" + SEALED_VALUE + "\"}";
+        String stored = '"' + expect(2, "POST", "/v1/config-seals", body, admin).field("sealed") + '"';
+        asAdmin("PUT", "/v1/config/orders/prod/password", stored);
+        assertTrue(asAdmin("GET", "/spring/orders/prod", "").contains(SEALED_VALUE));
+        asAdmin("PUT", "/v1/config-schemas/orders/prod/other", "{\"not\":{}}");
+        refused("PUT", "/v1/config/orders/prod/other", stored, admin);
+        refused("PUT", "/v1/config/orders/dev/password", stored, admin);
+        places.put("history", asAdmin("GET", "/v1/config-history", ""));
+    }
+
+    /** Tables and backups hold only what has passed through this log. Finding the sealed text there shows that the search can see values. */
+    private void searchTheReplicatedLog() throws IOException {
+        boolean hasSealedText = false;
+        try (Stream<Path> files = Files.walk(data.resolve("n1/zookeeper"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+                hasSealedText |= content.contains("parley-sealed:1:");
+                assertFalse(content.contains(SEALED_VALUE), file::toString);
+            }
+        }
+        assertTrue(hasSealedText);
     }
 
     private static String basic(String password) {

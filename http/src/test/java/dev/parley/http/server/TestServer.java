@@ -12,6 +12,7 @@ import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.Router;
 import dev.parley.http.api.Routes;
@@ -60,13 +61,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
 
 /** An HTTP server on a cluster of one node in memory, and a client that sends exactly the given bytes. */
 public final class TestServer implements AutoCloseable {
     private static final Path SCRATCH = scratch();
 
     private static final int PATIENCE_MILLIS = 20_000;
-    private static final HttpConfig LOCAL = new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of());
+    private static final SealingKeys KEYS = SealingKeys.parse(List.of(SealingKeys.newKey(new SplittableRandom(1))));
+    private static final HttpConfig LOCAL =
+            new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of()).withSealingKeys(KEYS);
 
     private final Optional<SingleNode> node;
     private final ParleyHttp http;
@@ -127,6 +131,11 @@ public final class TestServer implements AutoCloseable {
     /** Before a replica that the caller closes. @param nanos a clock that may run faster than others */
     public static TestServer start(Replica replica, LongSupplier nanos) {
         return of(ParleyHttp.listen(LOCAL, services(replica, nanos)));
+    }
+
+    /** Serves a replica that the caller closes, as a node with another key file would. */
+    public static TestServer start(Replica replica, SealingKeys keys) {
+        return of(ParleyHttp.listen(LOCAL.withSealingKeys(keys), services(replica, System::nanoTime)));
     }
 
     /** @param bytes of the heap that large bodies and answers may take together */
@@ -321,7 +330,7 @@ public final class TestServer implements AutoCloseable {
             HttpConfig config) {
         AtomicLong ids = new AtomicLong();
         return ParleyHttp.listen(
-                config.withHookHosts(List.of("127.0.0.1")),
+                config.withHookHosts(List.of("127.0.0.1")).withSealingKeys(KEYS),
                 new NodeServices(
                         replica,
                         new Facts(alive),

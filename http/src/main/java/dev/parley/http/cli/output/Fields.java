@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /** JSON as people read it. */
-final class Fields {
+public final class Fields {
     private Fields() {}
 
     /** A line for each field of a record; what is inside another one has a dot in its name. */
@@ -26,7 +26,7 @@ final class Fields {
     }
 
     /** A field in a row of a table. */
-    static String cell(JsonNode node) {
+    public static String cell(JsonNode node) {
         if (node.isMissingNode() || node.isNull() || node.isContainerNode() && node.isEmpty()) {
             return "-";
         }

@@ -58,6 +58,7 @@ final class RightsMatrixTest {
             Map.entry("POST /v1/ledgers/<context>/entries", "{'key':'k','value':'v'}"),
             Map.entry("POST /v1/config-acks", "{'client':'b','prefix':'app/','revision':1,'status':'applied'}"),
             Map.entry("POST /v1/config-releases", "{'changes':[{'path':'app/2','value':1}]}"),
+            Map.entry("POST /v1/config-seals", "{'layer':'app/prod/','value':'x'}"),
             Map.entry("POST /v1/config-rollbacks", "{'prefix':'app/','revision':1}"),
             Map.entry("POST /v1/config-rollouts", "{'changes':[{'path':'app/2','value':2}]," + STAGES + "}"),
             Map.entry("POST /v1/processes:batch", "{'items':[{'name':'app-b'," + PROCESS + "}]}"),
@@ -175,6 +176,7 @@ final class RightsMatrixTest {
         for (String request : List.of(
                 "PUT /v1/kv/app/1?lease=" + lease + " x",
                 "PUT /v1/config/app/1 1",
+                "PUT /v1/config/app/_base/pool 1",
                 "POST /v1/config-acks {'client':'a','prefix':'app/','revision':1,'status':'applied'}",
                 "POST /v1/locks/app {'owner':'a','ttl':'1h'}",
                 "POST /v1/semaphores/app {'owner':'a','ttl':'1h','limit':2}",
@@ -223,6 +225,7 @@ final class RightsMatrixTest {
         String path = route.replaceFirst("(?<=/quotas/)<prefix>", "app/*")
                 .replaceFirst("<(key|path|prefix)>", "app/1")
                 .replaceAll("<(token|sequence)>", "1")
+                .replace("<label>", "main")
                 .replaceAll("<[a-z]+>", name);
         return QUERIES.containsKey(name(row)) ? path + "?" + QUERIES.get(name(row)) : path;
     }

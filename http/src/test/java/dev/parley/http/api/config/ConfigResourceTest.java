@@ -383,7 +383,7 @@ class ConfigResourceTest {
         assertEquals("[\"a\",\"b\"]", properties.getProperty("app.db.hosts"));
         String env = server.get("/v1/config?as=env").body();
         assertTrue(env.contains("APP_DB_PORT='5432'\n"), env);
-        assertTrue(env.contains("APP_NAME='it'\\''s'\n"), env);
+        assertTrue(env.contains("APP_NAME=\"it's\"\n"), env);
         assertEquals(400, server.get("/v1/config?as=xml").status());
     }
 

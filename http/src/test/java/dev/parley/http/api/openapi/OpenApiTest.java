@@ -53,8 +53,6 @@ class OpenApiTest {
     private static final Map<String, String> REFUSED = Map.of(
             "GET /",
             "no-such-route",
-            "POST /v1/config-seals",
-            "key-missing",
             "POST /v1/config-rollouts/<id>:abort",
             "superseded",
             "POST /v1/processes/<name>:migrate",

@@ -1,0 +1,86 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config delete}: deletes one entry, or all entries with a prefix in one release. */
+@Command(
+        name = "delete",
+        aliases = {"del", "rm", "remove"},
+        description = "Deletes an entry and prints how many entries were deleted.")
+public final class ConfigDeleteCommand extends AskingCommand {
+    @Option(names = "--prefix", description = "Deletes every entry whose path begins with <path>, in one release.")
+    boolean isPrefix;
+
+    @Parameters(paramLabel = "<path>")
+    String path = "";
+
+    public ConfigDeleteCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        long deleted = isPrefix ? deletePrefix() : deleteEntry();
+        print(Endpoint.JSON.createObjectNode().put("deleted", deleted), Long.toString(deleted));
+    }
+
+    private long deleteEntry() {
+        long deleted = Long.parseLong(delete("/v1/config/" + Endpoint.encode(path))
+                .header("Parley-Deleted")
+                .orElse("0"));
+        if (deleted == 0) {
+            mentionEntriesBelow(path.endsWith("/") ? path : path + "/");
+        }
+        return deleted;
+    }
+
+    private void mentionEntriesBelow(String folder) {
+        try {
+            int below = read(folder).json().size();
+            if (below > 0) {
+                terminal.err()
+                        .println("nothing is stored at " + path + " itself; to delete the " + below
+                                + " below it: parley config delete --prefix " + folder);
+            }
+        } catch (CommandFailure unreadable) {
+            // The deletion has succeeded. A caller who may not read the folder only misses the hint.
+        }
+    }
+
+    private long deletePrefix() {
+        if (path.isEmpty()) {
+            // An unset shell variable must not delete the whole configuration.
+            throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty");
+        }
+        NodeAnswer present = read(path);
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        ArrayNode changes = release.putArray("changes");
+        present.json().fieldNames().forEachRemaining(entry -> changes.addObject()
+                .put("path", entry)
+                .put("delete", true));
+        if (!changes.isEmpty()) {
+            // Without this condition, an entry that is added after the read would silently survive.
+            long revision = Long.parseLong(present.header("Parley-Revision").orElse("0"));
+            release.putObject("unchanged")
+                    .put("since", revision)
+                    .putArray("prefixes")
+                    .add(path);
+            post("/v1/config-releases", release);
+        }
+        return changes.size();
+    }
+
+    private NodeAnswer read(String prefix) {
+        return get("/v1/config?prefix=" + Endpoint.encode(prefix));
+    }
+}

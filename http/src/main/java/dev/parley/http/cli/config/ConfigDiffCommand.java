@@ -1,0 +1,117 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.Listing;
+import java.util.Set;
+import java.util.TreeSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley config diff}: compares two revisions, two prefixes, or two profiles of an application. */
+@Command(
+        name = "diff",
+        description =
+                "Prints what differs between two revisions, two prefixes or, with --app, two profiles. Each difference is one line of JSON.")
+public final class ConfigDiffCommand extends AskingCommand {
+    @Option(
+            names = "--prefix",
+            paramLabel = "<prefix>",
+            description = "Compares revisions only for paths that begin with it.")
+    String prefix = "";
+
+    @Option(
+            names = "--app",
+            converter = OneLine.class,
+            paramLabel = "<application>",
+            description = "Compares what this application gets with the profiles <from> and with the profiles <to>.")
+    String application = "";
+
+    @Parameters(
+            index = "0",
+            converter = OneLine.class,
+            paramLabel = "<from>",
+            description = "A revision, a prefix or profiles.")
+    String from = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            converter = OneLine.class,
+            paramLabel = "<to>",
+            description = "The same kind as <from>. For revisions, the default is the newest.")
+    String to = "";
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public ConfigDiffCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        print(differences(), Listing.lines(JsonNode::toString, "type", "path", "from", "to"));
+    }
+
+    private JsonNode differences() {
+        boolean hasTo = spec.commandLine().getParseResult().hasMatchedPositional(1);
+        if (application.isEmpty() && isRevision(from) && (!hasTo || isRevision(to))) {
+            return get("/v1/config-diff?from=" + Long.parseLong(from) + (hasTo ? "&to=" + Long.parseLong(to) : "")
+                            + "&prefix=" + Endpoint.encode(prefix))
+                    .json()
+                    .path("changes");
+        }
+        boolean isMixed = application.isEmpty() && (isRevision(from) || isRevision(to));
+        if (from.isEmpty() || to.isEmpty() || isMixed || !prefix.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "compare revisions (17 20), two prefixes (shop/eu/ shop/us/) or two profiles (--app orders dev prod); --prefix is for revisions only");
+        }
+        NodeAnswer before = get(target(from));
+        NodeAnswer after = get(target(to)
+                + before.header("Parley-Revision")
+                        .map(revision -> "&revision=" + revision)
+                        .orElse(""));
+        return compare(before.json(), after.json());
+    }
+
+    private static boolean isRevision(String argument) {
+        return argument.matches("\\+?\\d{1,18}");
+    }
+
+    private String target(String side) {
+        return application.isEmpty()
+                ? "/v1/config?relative=true&prefix=" + Endpoint.encode(side)
+                : ProfileOption.target(application, side, "flat");
+    }
+
+    private static ArrayNode compare(JsonNode before, JsonNode after) {
+        Set<String> names = new TreeSet<>();
+        before.fieldNames().forEachRemaining(names::add);
+        after.fieldNames().forEachRemaining(names::add);
+        names.removeIf(name -> before.path(name).equals(after.path(name)));
+        ArrayNode differences = Endpoint.JSON.createArrayNode();
+        for (String name : names) {
+            String type = !before.has(name) ? "added" : !after.has(name) ? "removed" : "changed";
+            ObjectNode difference = differences.addObject().put("path", name).put("type", type);
+            if (before.has(name)) {
+                difference.set("from", before.path(name));
+            }
+            if (after.has(name)) {
+                difference.set("to", after.path(name));
+            }
+        }
+        return differences;
+    }
+}

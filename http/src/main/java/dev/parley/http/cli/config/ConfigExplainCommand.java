@@ -1,0 +1,78 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Strings;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.Fields;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config explain}: shows where each value of an application comes from. */
+@Command(
+        name = "explain",
+        description =
+                "Prints each value that an application gets, the entry that it comes from, and the entries that it hides.")
+public final class ConfigExplainCommand extends AskingCommand {
+    /** A longer value is printed whole, but does not widen the column for the others. */
+    private static final int VALUE_COLUMN_MAX = 40;
+
+    @Parameters(converter = OneLine.class, paramLabel = "<application>")
+    String application = "";
+
+    @Mixin
+    ProfileOption profiles = new ProfileOption();
+
+    @Mixin
+    SeenBy seenBy = new SeenBy();
+
+    public ConfigExplainCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        NodeAnswer answer = get(profiles.target(application, "explain") + seenBy.query());
+        if (form.isJson()) {
+            terminal.out().println(answer.text());
+            return;
+        }
+        List<JsonNode> values = answer.json().path("values").valueStream().toList();
+        if (values.isEmpty()) {
+            terminal.err().println("no layer of " + application + " has entries");
+        }
+        int nameWidth =
+                values.stream().mapToInt(value -> name(value).length()).max().orElse(1);
+        int valueWidth = values.stream()
+                .mapToInt(value -> shown(value).length())
+                .filter(width -> width <= VALUE_COLUMN_MAX)
+                .max()
+                .orElse(1);
+        for (JsonNode value : values) {
+            terminal.out()
+                    .println(Strings.padEnd(name(value), nameWidth, ' ') + "  "
+                            + Strings.padEnd(shown(value), valueWidth, ' ') + "  " + origin(value));
+        }
+    }
+
+    private static String name(JsonNode value) {
+        return Fields.cell(value.path("name"));
+    }
+
+    private static String shown(JsonNode value) {
+        return SealedText.occursIn(value.path("value"))
+                ? "(sealed)"
+                : value.path("value").toString();
+    }
+
+    private static String origin(JsonNode value) {
+        List<String> hidden =
+                value.path("hides").valueStream().map(Fields::cell).toList();
+        return Fields.cell(value.path("path")) + (hidden.isEmpty() ? "" : ", hides " + String.join(" and ", hidden));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.parley.http.cli.config;
+
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley config get}: prints one entry, a prefix, or the merged layers of an application. */
+@Command(
+        name = "get",
+        description =
+                "Prints the JSON value of a path. With --as it prints all entries that begin with the path, and with --app the merged configuration of an application.")
+public final class ConfigGetCommand extends AskingCommand {
+    @Option(
+            names = "--as",
+            converter = OneLine.class,
+            paramLabel = "<form>",
+            description = "flat, tree or json, yaml, properties, env; with --app also layers.")
+    String as = "";
+
+    @Option(names = "--relative", description = "Leaves the prefix out of the names, as a program expects them.")
+    boolean relative;
+
+    @Option(
+            names = "--app",
+            converter = OneLine.class,
+            paramLabel = "<application>",
+            description = "Reads the layers of this application. Secrets stay sealed.")
+    String application = "";
+
+    @Mixin
+    ProfileOption profiles = new ProfileOption();
+
+    @Option(names = "--stale", description = "What this one node has, without asking the others.")
+    boolean stale;
+
+    @Mixin
+    SeenBy seenBy = new SeenBy();
+
+    @Parameters(arity = "0..1", paramLabel = "<path>", description = "With --as a prefix; without it: everything.")
+    String path = "";
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public ConfigGetCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        if (!application.isEmpty()) {
+            require(path.isEmpty(), "--app reads whole layers, so it takes no path");
+            printText(
+                    get(profiles.target(application, requestedForm()) + query()).text());
+            return;
+        }
+        require(profiles.profiles().isEmpty(), "--profile needs --app");
+        if (!as.isEmpty() || relative) {
+            printText(readPrefix(requestedForm(), path).text());
+            return;
+        }
+        require(!path.isEmpty(), "a path is missing, or --as");
+        NodeAnswer entry = readEntry();
+        if (form.isTable()) {
+            print(Endpoint.JSON.createObjectNode().put("path", path).set("value", entry.json()), entry.text());
+        } else {
+            printText(entry.text());
+        }
+    }
+
+    private void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), otherwise);
+        }
+    }
+
+    private String requestedForm() {
+        return switch (as) {
+            case "" -> "flat";
+            case "json" -> "tree";
+            default -> as;
+        };
+    }
+
+    private String query() {
+        return (stale ? "&consistency=stale" : "") + seenBy.query();
+    }
+
+    private void printText(String body) {
+        terminal.out().print(body.endsWith("\n") ? body : body + "\n");
+        terminal.out().flush();
+    }
+
+    private NodeAnswer readEntry() {
+        try {
+            return get("/v1/config/" + Endpoint.encode(path) + query().replaceFirst("&", "?"));
+        } catch (CommandFailure failure) {
+            String below = path.endsWith("/") ? path : path + "/";
+            int entries =
+                    failure.status() == 404 ? readPrefix("flat", below).json().size() : 0;
+            throw entries == 0
+                    ? failure
+                    : failure.withMessage("nothing is stored at " + path + " itself; for the " + entries
+                            + " below it: parley config get " + below + " --as tree");
+        }
+    }
+
+    private NodeAnswer readPrefix(String as, String prefix) {
+        return get("/v1/config?as=" + Endpoint.encode(as) + "&prefix=" + Endpoint.encode(prefix)
+                + (relative ? "&relative=true" : "") + query());
+    }
+}

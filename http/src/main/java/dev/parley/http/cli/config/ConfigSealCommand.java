@@ -1,0 +1,31 @@
+package dev.parley.http.cli.config;
+
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config seal}: turns a secret into text that can be committed to a repository. */
+@Command(
+        name = "seal",
+        description =
+                "Seals the secret on standard input for one layer and prints the sealed text, which you can put into a configuration file. Nothing is stored.")
+public final class ConfigSealCommand extends AskingCommand {
+    @Parameters(
+            converter = OneLine.class,
+            paramLabel = "<layer>",
+            description = "An application and a profile, such as orders/prod/.")
+    String layer = "";
+
+    public ConfigSealCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        NodeAnswer answer = Sealing.seal(this, terminal, layer.endsWith("/") ? layer : layer + "/");
+        print(answer, answer.json().path("sealed").asText());
+    }
+}

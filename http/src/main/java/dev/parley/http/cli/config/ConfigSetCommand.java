@@ -1,0 +1,129 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.FreeText;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley config set}: proposes the value of one entry. */
+@Command(
+        name = "set",
+        aliases = "put",
+        description = "Proposes a JSON value and prints the revision at which it was committed.")
+public final class ConfigSetCommand extends AskingCommand {
+    @Option(
+            names = "--quorum",
+            converter = OneLine.class,
+            paramLabel = "<votes>",
+            description = "majority, all or a number.")
+    String quorum = "majority";
+
+    @Option(
+            names = "--applied",
+            converter = OneLine.class,
+            paramLabel = "<members>",
+            description = "none, majority or all.")
+    String applied = "none";
+
+    @Option(names = "--string", description = "Takes the value as plain text, so that it needs no JSON quotes.")
+    boolean isString;
+
+    @Option(
+            names = "--secret",
+            description =
+                    "Reads a secret from standard input and stores it sealed. The path must be in a layer, <application>/<profile>/.")
+    boolean isSecret;
+
+    @Mixin
+    IfRevision ifRevision = new IfRevision();
+
+    @Option(names = "--author", converter = OneLine.class, paramLabel = "<name>", description = "Kept in the history.")
+    String author = "";
+
+    @Option(
+            names = "--comment",
+            converter = FreeText.class,
+            paramLabel = "<text>",
+            description = "Kept in the history.")
+    String comment = "";
+
+    @Parameters(index = "0", paramLabel = "<path>")
+    String path = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "Without it: standard input.")
+    String json = "";
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public ConfigSetCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        Map<String, String> headers = new HashMap<>(JSON);
+        ifRevision.addTo(headers);
+        if (!author.isEmpty()) {
+            headers.put("Parley-Author", author);
+        }
+        String query = "?quorum=" + Endpoint.encode(quorum) + "&applied=" + Endpoint.encode(applied)
+                + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
+        byte[] value = value();
+        try {
+            var answer = ask("PUT", "/v1/config/" + Endpoint.encode(path) + query, value, headers);
+            print(answer, answer.json().path("revision").toString());
+        } catch (CommandFailure failure) {
+            throw failure.status() == 400 && isPlainText(value)
+                    ? failure.withMessage("the value must be JSON, in which a text has quotes: '\"" + text(value)
+                            + "\"'; nothing was changed")
+                    : failure;
+        }
+    }
+
+    private byte[] value() {
+        boolean hasArgument = spec.commandLine().getParseResult().hasMatchedPositional(1);
+        if (isSecret) {
+            if (hasArgument) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--secret reads standard input, because other users can see the arguments of a command");
+            }
+            NodeAnswer sealing =
+                    Sealing.seal(this, terminal, SealedText.layerOf(path).orElse(""));
+            return quoted(sealing.json().path("sealed").asText());
+        }
+        byte[] content = content(spec, 1, json);
+        return isString ? quoted(hasArgument ? json : TypedText.decode(content)) : content;
+    }
+
+    private static byte[] quoted(String text) {
+        return TextNode.valueOf(text).toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Whether quotes are all that it lacks. */
+    private static boolean isPlainText(byte[] value) {
+        String text = text(value);
+        boolean needsNoEscape = text.chars().noneMatch(unit -> unit < ' ' || "\"'\\{}[]".indexOf(unit) >= 0);
+        return !text.isEmpty() && needsNoEscape && !Endpoint.isJson(value);
+    }
+
+    private static String text(byte[] value) {
+        return new String(value, StandardCharsets.UTF_8).strip();
+    }
+}

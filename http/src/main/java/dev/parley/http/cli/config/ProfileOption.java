@@ -1,0 +1,32 @@
+package dev.parley.http.cli.config;
+
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.console.OneLine;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The option that selects the profiles of an application. */
+public final class ProfileOption {
+    @Option(
+            names = {"--profile", "--profiles"},
+            converter = OneLine.class,
+            split = ",",
+            paramLabel = "<profile>",
+            description = "The active profiles, separated by commas. Later ones win.")
+    List<String> profiles = new ArrayList<>();
+
+    public List<String> profiles() {
+        return List.copyOf(profiles);
+    }
+
+    /** The target that reads the application's layers in a form. */
+    String target(String application, String form) {
+        return target(application, String.join(",", profiles), form);
+    }
+
+    static String target(String application, String profiles, String form) {
+        return "/v1/config-apps/" + Endpoint.encode(application) + "?as=" + Endpoint.encode(form)
+                + (profiles.isEmpty() ? "" : "&profiles=" + Endpoint.encode(profiles));
+    }
+}

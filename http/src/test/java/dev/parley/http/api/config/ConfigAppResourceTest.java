@@ -1,0 +1,200 @@
+package dev.parley.http.api.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.TestServer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConfigAppResourceTest {
+    private static final String PROD = "/v1/config-apps/orders?profiles=prod";
+    private static final String CANARY = "Parley-Client: web-1,zone=a";
+
+    private final TestServer server = TestServer.start();
+
+    @BeforeEach
+    void useNewestFormat() {
+        server.node().useNewestFormat();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private long set(String path, String json) {
+        HttpReply reply = server.put("/v1/config/" + path, json);
+        assertEquals(2, reply.status() / 100, reply::toString);
+        return reply.revision();
+    }
+
+    private String knowing(String target, String... headers) {
+        return "If-None-Match: " + server.get(target, headers).header("ETag").orElseThrow();
+    }
+
+    @Test
+    void layersAreMergedFromTheSharedBaseToTheLastProfile() {
+        List<String> layers = List.of(
+                "application/_base", "orders/_base", "application/prod", "orders/prod", "application/eu", "orders/eu");
+        for (String layer : layers) {
+            set(layer + "/winner", '"' + layer + '"');
+            assertEquals(layer, server.get(PROD + ",eu").json().path("winner").asText());
+        }
+        set("orders/default/winner", "\"default\"");
+        set("orders-api/prod/other", "1");
+        assertEquals("{\"winner\":\"orders/prod\"}", server.get(PROD).body());
+        assertEquals(
+                "{\"winner\":\"default\"}", server.get("/v1/config-apps/orders").body());
+        assertEquals(
+                layers.stream().map(layer -> layer + "/").toList(),
+                server.get(PROD + ",eu&as=layers").json().findValuesAsText("prefix"));
+        assertEquals(
+                "[{\"name\":\"winner\",\"value\":\"orders/prod\",\"path\":\"orders/prod/winner\",\"hides\":[\"application/prod/winner\",\"orders/_base/winner\",\"application/_base/winner\"]}]",
+                server.get(PROD + "&as=explain").json().path("values").toString());
+    }
+
+    @Test
+    void withinALayerTheEntryThatChangedLastWins() {
+        set("orders/prod/db/pool", "1");
+        set("orders/prod/db.pool", "2");
+        assertEquals("{\"db.pool\":2}", server.get(PROD).body());
+        String known = knowing(PROD);
+        set("orders/prod/db/pool", "1");
+        assertEquals("{\"db.pool\":1}", server.get(PROD, known).body());
+    }
+
+    @Test
+    void anEarlierRevisionCanBeRead() {
+        long revision = set("orders/prod/pool", "1");
+        set("orders/prod/pool", "2");
+        assertEquals(
+                "POOL='1'\n", server.get(PROD + "&as=env&revision=" + revision).body());
+    }
+
+    @Test
+    void theTagCoversHiddenValuesAndNothingOutsideTheLayers() {
+        set("orders/_base/pool", "1");
+        set("orders/prod/pool", "2");
+        String known = knowing(PROD);
+        set("orders/dev/pool", "3");
+        HttpReply unchanged = server.get(PROD, known, "Prefer: wait=0");
+        assertEquals(304, unchanged.status());
+        assertEquals(server.revision(), unchanged.revision());
+        set("orders/_base/pool", "4");
+        assertEquals(200, server.get(PROD, known).status());
+    }
+
+    /** The poll would outlast the test's own timeout, so only the change can end it. */
+    private HttpReply pollDuring(String target, Runnable change) {
+        String known = knowing(target, CANARY);
+        var poll = CompletableFuture.supplyAsync(
+                () -> server.get(target, known, CANARY, "Prefer: wait=300"), Thread.ofVirtual()::start);
+        // The wait gives the poll time to arrive, and shows that a change elsewhere does not end it.
+        set("orders/dev/noise", "1");
+        assertEquals(304, server.get(target, known, CANARY, "Prefer: wait=1").status());
+        assertFalse(poll.isDone());
+        change.run();
+        return poll.orTimeout(60, TimeUnit.SECONDS).join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PROD, "/v1/config?prefix=orders/prod/&relative=true"})
+    void deletionsAndRevertedRolloutsWakeALongPoll(String target) {
+        set("orders/prod/pool", "1");
+        set("orders/prod/old", "1");
+        assertEquals(
+                "{\"pool\":1}",
+                pollDuring(target, () -> server.delete("/v1/config/orders/prod/old"))
+                        .body());
+
+        String original = knowing(target, CANARY);
+        String rollout =
+                "{\"changes\":[{\"path\":\"orders/prod/pool\",\"value\":2}],\"stages\":[{\"labels\":\"zone=a\",\"for\":\"1h\"}]}";
+        assertEquals(
+                "{\"pool\":2}",
+                pollDuring(target, () -> server.post("/v1/config-rollouts", rollout))
+                        .body());
+        assertEquals("{\"pool\":1}", server.get(target).body());
+
+        String id =
+                server.get("/v1/config-rollouts").json().findValuesAsText("id").getFirst();
+        assertEquals(
+                "{\"pool\":1}",
+                pollDuring(target, () -> server.post("/v1/config-rollouts/" + id + ":abort", ""))
+                        .body());
+        assertEquals(original, knowing(target, CANARY));
+    }
+
+    @Test
+    void aChangeOfTheSharedApplicationWakesALongPoll() {
+        assertEquals(
+                "{\"level\":1}",
+                pollDuring(PROD, () -> set("application/_base/level", "1")).body());
+    }
+
+    @Test
+    void aRelativeReadLeavesOutThePrefixInEveryForm() {
+        set("shop/hosts", "[\"a\",\"b\"]");
+        set("shop/db/a~1b", "{\"size\":5}");
+        set("shopping/other", "1");
+        String target = "/v1/config?prefix=shop&relative=true&as=";
+        assertEquals(
+                "{\"db/a~1b\":{\"size\":5},\"hosts\":[\"a\",\"b\"]}",
+                server.get(target + "flat").body());
+        assertEquals(
+                "{\"db\":{\"a/b\":{\"size\":5}},\"hosts\":[\"a\",\"b\"]}",
+                server.get(target + "tree").body());
+        assertEquals(
+                "\"db\":\n  \"a/b\": {\"size\":5}\n\"hosts\": [\"a\",\"b\"]\n",
+                server.get(target + "yaml").body());
+        assertEquals(
+                "db.a/b.size=5\nhosts[0]=a\nhosts[1]=b\n",
+                server.get(target + "properties").body());
+        assertEquals(
+                "DB_A_B_SIZE='5'\nHOSTS_0='a'\nHOSTS_1='b'\n",
+                server.get(target + "env").body());
+    }
+
+    @Test
+    void applicationsAreListedWithTheirProfiles() {
+        for (String path : List.of(
+                "a",
+                "db/port",
+                "orders/_base/a",
+                "orders/prod/a",
+                "orders/prod/b",
+                "orders/x",
+                "web/dev/a",
+                "web/no%20name/a")) {
+            set(path, "1");
+        }
+        assertEquals(
+                "[{\"name\":\"orders\",\"profiles\":[\"_base\",\"prod\"]},{\"name\":\"web\",\"profiles\":[\"dev\"]}]",
+                server.get("/v1/config-apps").json().path("applications").toString());
+    }
+
+    @Test
+    void malformedRequestsAreRefused() {
+        set("orders/prod/nul", "\"\\u0000\"");
+        for (String target : List.of(
+                "or%20ders",
+                "orders?profiles=",
+                "orders?profiles=a,,b",
+                "orders?profiles=!prod",
+                "orders?profiles=a/b",
+                "orders?profiles=1,2,3,4,5,6,7,8,9",
+                "orders?as=xml",
+                "orders?secrets=yes",
+                "orders?profiles=prod&as=env")) {
+            assertEquals(400, server.get("/v1/config-apps/" + target).status(), target);
+        }
+    }
+}
