@@ -9,7 +9,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
@@ -149,15 +148,20 @@ final class Nodes {
 
     private Attempt attempt(int asked, ClientRequest request, long nanos, HttpResponse.BodyHandler<byte[]> body) {
         URI node = node(asked);
+        SendGate gate = new SendGate(request.body());
         try {
-            HttpResponse<byte[]> response = exchange(asked, request, nanos, body);
+            HttpResponse<byte[]> response = exchange(asked, request, gate, nanos, body);
             return new Attempt.Answered(new NodeReply(response.statusCode(), response.headers(), response.body()));
         } catch (TimeoutException late) {
-            return new Attempt.Broken(node + " did not answer in time");
+            return gate.closeIfUnsent()
+                    ? new Attempt.Unreached("no connection to " + node + " in time")
+                    : new Attempt.Broken(node + " did not answer in time");
         } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException unreached) {
             return new Attempt.Unreached("no connection to " + node + " (" + unreached + ")");
         } catch (IOException broken) {
-            return new Attempt.Broken("the connection to " + node + " broke (" + broken + ")");
+            return gate.closeIfUnsent()
+                    ? new Attempt.Unreached("no connection to " + node + " (" + broken + ")")
+                    : new Attempt.Broken("the connection to " + node + " broke (" + broken + ")");
         } catch (InterruptedException interrupted) {
             throw interrupted(request.changes());
         }
@@ -169,10 +173,10 @@ final class Nodes {
     }
 
     /** Once. */
-    private <T> HttpResponse<T> exchange(int asked, ClientRequest request, long nanos, HttpResponse.BodyHandler<T> body)
+    private <T> HttpResponse<T> exchange(int asked, ClientRequest request, SendGate gate, long nanos, HttpResponse.BodyHandler<T> body)
             throws IOException, InterruptedException, TimeoutException {
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(node(asked) + request.target()))
-                .method(request.method(), BodyPublishers.ofByteArray(request.body()));
+                .method(request.method(), gate);
         request.headers().forEach(builder::setHeader);
         builder.setHeader("Parley-Client", identity());
         settings.files().access().ifPresent(file -> builder.setHeader("Authorization", authorization(file)));

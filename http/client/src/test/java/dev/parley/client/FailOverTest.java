@@ -6,12 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.client.ParleyException.Outcome;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -57,6 +64,52 @@ class FailOverTest {
             assertEquals(Outcome.UNKNOWN, outcomeOfPut(broken, refusing));
             assertEquals(Outcome.UNKNOWN, outcomeOfPut(unknown));
         }
+    }
+
+    @Test
+    void aWriteThatNeverHadAConnectionIsNotApplied() throws IOException {
+        List<Socket> queued = new ArrayList<>();
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThrows(SocketTimeoutException.class, () -> {
+                while (queued.size() < 100) {
+                    Socket socket = new Socket();
+                    queued.add(socket);
+                    socket.connect(server.getLocalSocketAddress(), 200);
+                }
+            });
+            KeyClient keys = keysAt("http", server);
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> keys.put("a", "1")));
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> keys.delete("a")));
+        } finally {
+            for (Socket socket : queued) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void aWriteWhoseTlsHandshakeStallsIsNotApplied() throws IOException {
+        try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> keysAt("https", silent).put("a", "1")));
+        }
+    }
+
+    @Test
+    void aWriteWithoutABodyIsInDoubtOnceItsHeadersAreSent() {
+        try (var broken = FakeNode.start(FakeNode.broken())) {
+            Outcome outcome = outcome(() -> client(broken).keys().delete("a"));
+            assertEquals(Outcome.UNKNOWN, outcome);
+        }
+    }
+
+    private static KeyClient keysAt(String scheme, ServerSocket server) {
+        return ParleyClient.of(ClientSettings.of(scheme + "://127.0.0.1:" + server.getLocalPort())
+                        .withTimeout(Duration.ofSeconds(1)))
+                .keys();
+    }
+
+    private static Outcome outcome(Executable write) {
+        return assertThrows(ParleyException.class, write).outcome();
     }
 
     @Test
