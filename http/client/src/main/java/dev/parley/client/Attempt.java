@@ -59,7 +59,7 @@ sealed interface Attempt {
                 }
                 boolean unknown = doubt && !DECIDED_WITH_THE_KEY.contains(status);
                 yield new Next.Failed(
-                        new ParleyException(unknown ? Outcome.UNKNOWN : Outcome.NOT_APPLIED, said, problem));
+                        new ParleyException(unknown ? Outcome.UNKNOWN : Outcome.NOT_APPLIED, said, problem, status));
             }
         };
     }

@@ -47,25 +47,27 @@ final class ChangeFeed implements AutoCloseable {
 
     /** From now on: nothing is missed that happens after this call. @param target path and query */
     static ChangeFeed open(Nodes nodes, String target) {
-        return open(new ChangeFeed(nodes, target, "", FROM_NOW));
+        return open(
+                new ChangeFeed(nodes, target, "", FROM_NOW), nodes.settings().timeout());
     }
 
     /** Begins with {@code {"revision", "items"}}, the state of the range. */
-    static ChangeFeed openWithState(Nodes nodes, String target) {
-        return open(new ChangeFeed(nodes, target, "&initial", FROM_NOW));
+    static ChangeFeed openWithState(Nodes nodes, String target, Duration timeout) {
+        return open(new ChangeFeed(nodes, target, "&initial", FROM_NOW), timeout);
     }
 
     /** @param from first revision wanted */
     static ChangeFeed open(Nodes nodes, String target, long from) {
-        return open(new ChangeFeed(nodes, target, "", from - 1));
+        return open(
+                new ChangeFeed(nodes, target, "", from - 1), nodes.settings().timeout());
     }
 
     /** Waits for the first node that begins a stream, and for the revision with which it begins. */
-    private static ChangeFeed open(ChangeFeed feed) {
-        long deadline = System.nanoTime() + feed.nodes.settings().timeout().toNanos();
-        while (!feed.connect()) {
+    private static ChangeFeed open(ChangeFeed feed, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!feed.connect(timeout)) {
             if (System.nanoTime() - deadline > 0) {
-                throw new ParleyException(Outcome.NOT_APPLIED, "no node began a watch in time");
+                throw ParleyException.unavailable(Outcome.NOT_APPLIED, "no node began a watch in time");
             }
         }
         return feed;
@@ -90,7 +92,7 @@ final class ChangeFeed implements AutoCloseable {
                     return found;
                 }
             } else {
-                connect();
+                connect(nodes.settings().timeout());
             }
         }
         return closed ? Optional.empty() : gone;
@@ -151,11 +153,12 @@ final class ChangeFeed implements AutoCloseable {
      *
      * @return whether there is something to read: a stream of all that was not told yet, or that its history is gone
      */
-    private boolean connect() {
+    private boolean connect(Duration timeout) {
         int asked = nodes.turn();
         String from = told == FROM_NOW ? beginning : "&from=" + (told + 1);
         EventLines lines = new EventLines();
-        Next next = nodes.stream(asked, ClientRequest.get(target + from), lines).next(false, false);
+        Next next = nodes.stream(asked, ClientRequest.get(target + from), lines, timeout)
+                .next(false, false);
         if (next instanceof Next.Failed failed) {
             JsonNode problem = failed.because().problem();
             if (!failed.because().type().equals("compacted")) {

@@ -25,6 +25,7 @@ public final class ClientSettings {
     private final Map<String, String> labels;
     private final Duration timeout;
     private final Duration lockTtl;
+    private final Optional<Path> cache;
 
     /** Empty where there is none. */
     record Files(Optional<Path> access, Optional<Path> authorities, Optional<Path> certificate) {}
@@ -35,13 +36,15 @@ public final class ClientSettings {
             String name,
             Map<String, String> labels,
             Duration timeout,
-            Duration lockTtl) {
+            Duration lockTtl,
+            Optional<Path> cache) {
         this.endpoints = endpoints;
         this.files = files;
         this.name = name;
         this.labels = labels;
         this.timeout = timeout;
         this.lockTtl = lockTtl;
+        this.cache = cache;
     }
 
     /**
@@ -59,7 +62,8 @@ public final class ClientSettings {
                 hostName(),
                 Map.of(),
                 Duration.ofSeconds(30),
-                Duration.ofSeconds(15));
+                Duration.ofSeconds(15),
+                Optional.empty());
     }
 
     /**
@@ -110,7 +114,7 @@ public final class ClientSettings {
     }
 
     private ClientSettings with(Files changed) {
-        return new ClientSettings(endpoints, changed, name, labels, timeout, lockTtl);
+        return new ClientSettings(endpoints, changed, name, labels, timeout, lockTtl, cache);
     }
 
     /** With the token in this file, which {@code parley app new} writes. It is read for each request, so it can be replaced. */
@@ -139,7 +143,7 @@ public final class ClientSettings {
             throw new IllegalArgumentException("a name has up to 128 letters, digits, dots, dashes and underscores and"
                     + " starts with a letter or digit, was " + instance);
         }
-        return new ClientSettings(endpoints, files, instance, labels, timeout, lockTtl);
+        return new ClientSettings(endpoints, files, instance, labels, timeout, lockTtl, cache);
     }
 
     /**
@@ -155,7 +159,7 @@ public final class ClientSettings {
         }
         Map<String, String> more = new TreeMap<>(labels);
         more.put(label, value);
-        return new ClientSettings(endpoints, files, name, Map.copyOf(more), timeout, lockTtl);
+        return new ClientSettings(endpoints, files, name, Map.copyOf(more), timeout, lockTtl, cache);
     }
 
     /**
@@ -165,7 +169,7 @@ public final class ClientSettings {
      */
     public ClientSettings withTimeout(Duration longest) {
         require("the timeout", longest, Duration.ofSeconds(1), Duration.ofMinutes(2));
-        return new ClientSettings(endpoints, files, name, labels, longest, lockTtl);
+        return new ClientSettings(endpoints, files, name, labels, longest, lockTtl, cache);
     }
 
     /**
@@ -175,7 +179,18 @@ public final class ClientSettings {
      */
     public ClientSettings withLockTtl(Duration ttl) {
         require("the ttl of locks", ttl, Duration.ofSeconds(3), Duration.ofHours(24));
-        return new ClientSettings(endpoints, files, name, labels, timeout, ttl);
+        return new ClientSettings(endpoints, files, name, labels, timeout, ttl, cache);
+    }
+
+    /**
+     * Keeps the last value that each configuration binding accepted in a directory. A binding starts with that value if no node answers
+     * within 5 s, or if the program rejects the current one. When a node answers 401 or 403, the binding deletes its cached value.
+     *
+     * @param directory for this program and this cluster alone; it is created if necessary. The files have mode 0600 and contain opened
+     *     secrets
+     */
+    public ClientSettings withCache(Path directory) {
+        return new ClientSettings(endpoints, files, name, labels, timeout, lockTtl, Optional.of(directory));
     }
 
     private static void require(String what, Duration given, Duration min, Duration max) {
@@ -191,6 +206,10 @@ public final class ClientSettings {
 
     Files files() {
         return files;
+    }
+
+    Optional<Path> cache() {
+        return cache;
     }
 
     String name() {

@@ -1,138 +1,248 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.config.BindingCache;
+import dev.parley.client.config.BoundState;
+import dev.parley.client.config.ReportLedger.Account;
+import dev.parley.client.config.ReportLedger.Verdict;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** A part of the configuration as a record that follows its changes, made by {@link ParleyClient#bind}. */
+/** A part of the configuration as a record that follows its changes. Get one from {@link AppClient#bind} or {@link ParleyClient#bind}. */
 public final class ConfigBinding<T> implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ConfigBinding.class.getName());
     private static final long RETRY_AFTER_MILLIS = 1_000;
+    private static final Duration CACHE_AFTER = Duration.ofSeconds(5);
 
+    private final BindingSource source;
+    private final Duration timeout;
     private final ConfigReports reports;
-    private final Nodes nodes;
+    private final Account account;
+    private final BindingCache cache;
     private final Class<T> type;
     private final Consumer<? super T> apply;
-    private volatile Taken<T> taken;
-    private volatile ChangeFeed feed;
+
+    private volatile @Nullable Applied<T> applied;
     private volatile boolean closed;
 
-    /** What the cluster has, also when it was refused here. Used by the thread that follows. */
-    private ConfigState seen;
+    // The thread that opens the binding hands the remaining fields over to the thread that follows the changes.
 
-    private record Taken<T>(T value, long revision) {
-        /** @throws RuntimeException when the type or the program refuses it */
-        static <T> Taken<T> of(ConfigState state, Class<T> type, Consumer<? super T> apply) {
-            T value = state.as(type);
-            apply.accept(value);
-            return new Taken<>(value, state.revision());
-        }
-    }
+    /** The last state that came from the cluster, even if the program rejected it. Null after a start without the cluster. */
+    private @Nullable BoundState seen;
+
+    /** The scopes whose changes the program currently rejects. */
+    private final Set<String> rejectedScopes = new HashSet<>();
+
+    private String rejectionReason = "";
+
+    private record Applied<T>(T value, BoundState state) {}
 
     private ConfigBinding(
-            Nodes nodes, Class<T> type, Consumer<? super T> apply, ChangeFeed feed, ConfigState seen, Taken<T> taken) {
-        this.reports = new ConfigReports(nodes);
-        this.nodes = nodes;
+            BindingSource source,
+            ClientSettings settings,
+            ConfigReports reports,
+            Class<T> type,
+            Consumer<? super T> apply) {
+        String subject = source.name() + " as " + type.getName();
+        this.source = source;
+        this.timeout = settings.timeout();
+        this.reports = reports;
+        this.account = reports.open(subject);
+        this.cache = new BindingCache(settings.cache(), subject);
         this.type = type;
         this.apply = apply;
-        this.feed = feed;
-        this.seen = seen;
-        this.taken = taken;
     }
 
-    static <T> ConfigBinding<T> open(Nodes nodes, String path, Class<T> type, Consumer<? super T> apply) {
-        ConfigState none = ConfigState.empty(path);
-        ChangeFeed feed = feed(nodes, none);
-        ConfigState first = none.after(feed.next().orElseThrow());
+    static <T> ConfigBinding<T> open(
+            BindingSource source,
+            ClientSettings settings,
+            ConfigReports reports,
+            Class<T> type,
+            Consumer<? super T> apply) {
+        var binding = new ConfigBinding<>(source, settings, reports, type, apply);
         try {
-            var binding = new ConfigBinding<>(nodes, type, apply, feed, first, Taken.of(first, type, apply));
-            Thread follower = new Thread(binding::follow, "parley-config-" + path);
-            follower.setDaemon(true);
-            follower.start();
-            return binding;
-        } catch (RuntimeException | Error refusal) {
-            feed.close();
-            new ConfigReports(nodes).send(first, Optional.of(refusal));
-            throw refusal;
+            binding.start();
+        } catch (RuntimeException | Error failure) {
+            binding.close();
+            reports.flush(binding.account);
+            throw failure;
         }
+        Thread follower = new Thread(binding::follow, "parley-config-" + source.name());
+        follower.setDaemon(true);
+        follower.start();
+        return binding;
     }
 
-    private static ChangeFeed feed(Nodes nodes, ConfigState state) {
-        String scope = state.isTree() ? "prefix=" : "path=";
-        return ChangeFeed.openWithState(nodes, "/v1/config-watch?" + scope + ClientRequest.encode(state.path()));
-    }
-
-    /** The newest value that the program has taken. */
+    /** The newest value that the program has accepted. */
     public T get() {
-        return taken.value();
+        return applied().value();
     }
 
-    /** The revision of the configuration that made this value, 0 when there was none. */
+    /**
+     * The revision of this value. For an application, it is the revision at which the value was read. For a path, it is the revision that
+     * made the value, or 0 if there was none.
+     */
     public long revision() {
-        return taken.revision();
+        return applied().state().revision();
     }
 
     /** Ends the updates. The value stays. */
     @Override
     public void close() {
+        account.close();
         closed = true;
-        feed.close();
+        source.close();
+    }
+
+    private Applied<T> applied() {
+        return Objects.requireNonNull(applied);
+    }
+
+    private void start() {
+        Optional<BoundState> cached = cache.load();
+        BoundState current;
+        try {
+            current = source.read(cached.isPresent() ? Collections.min(List.of(CACHE_AFTER, timeout)) : timeout);
+        } catch (ParleyException failure) {
+            deleteCacheIfDenied(failure);
+            if (!failure.isUnavailable() || !fallBackTo(cached, failure.getMessage())) {
+                throw failure;
+            }
+            return;
+        }
+        try {
+            applyState(current);
+        } catch (RuntimeException | Error refusal) {
+            reject(current, suspects(current, cached), refusal);
+            recordVerdicts(current, rejectedScopes);
+            boolean recovered = fallBackTo(
+                    cached.filter(state -> !state.fragments().equals(current.fragments())),
+                    "the current one was rejected");
+            if (!recovered) {
+                throw refusal;
+            }
+        }
+        settle(current, current.scopes().keySet());
+    }
+
+    /** Returns the scopes to blame for a rejection: those that changed, or all of them if no change is known. */
+    private static Set<String> suspects(BoundState rejected, Optional<BoundState> previous) {
+        return previous.map(rejected::scopesChangedSince)
+                .filter(changed -> !changed.isEmpty())
+                .orElse(rejected.scopes().keySet());
+    }
+
+    private boolean fallBackTo(Optional<BoundState> cached, @Nullable String why) {
+        if (cached.isEmpty()) {
+            return false;
+        }
+        String what = "the cached revision " + cached.get().revision() + " of " + source.name();
+        try {
+            applyState(cached.get());
+            LOG.log(Level.WARNING, "starting with " + what + ": " + why);
+            return true;
+        } catch (RuntimeException refusal) {
+            LOG.log(
+                    Level.WARNING,
+                    "cannot use " + what + ": " + reports.reasons().of(refusal));
+            return false;
+        }
     }
 
     private void follow() {
-        report(Optional.empty());
+        boolean connected = seen != null;
+        boolean denied = false;
         while (!closed) {
-            try {
-                Optional<JsonNode> news = feed.next();
-                if (news.isPresent() && news.get().has("compacted_revision")) {
-                    begin();
-                } else {
-                    news.ifPresent(this::take);
-                }
-            } catch (ParleyException refused) {
-                LOG.log(Level.WARNING, "the changes of " + seen.path() + " do not arrive: " + refused.getMessage());
+            // While no node takes reports, none can change the configuration either, so there is nothing to miss.
+            if (!reports.flush(account)) {
                 Nodes.pause(RETRY_AFTER_MILLIS, false);
-                begin();
+                continue;
+            }
+            try {
+                Optional<BoundState> next = connected ? source.awaitChange() : Optional.of(source.read(timeout));
+                connected = true;
+                next.filter(state -> !closed).ifPresent(this::offer);
+            } catch (ParleyException failure) {
+                deleteCacheIfDenied(failure);
+                if (!closed && (connected || (failure.isDenied() && !denied))) {
+                    LOG.log(
+                            Level.WARNING,
+                            "cannot follow the changes of " + source.name() + ": " + failure.getMessage());
+                }
+                connected = false;
+                denied = failure.isDenied();
+                Nodes.pause(closed ? 0 : RETRY_AFTER_MILLIS, false);
             }
         }
+        reports.flush(account);
     }
 
-    /** Reads the state anew, from which the feed goes on. */
-    private void begin() {
-        while (!closed) {
+    private void offer(BoundState next) {
+        BoundState previous = seen == null ? applied().state() : seen;
+        Set<String> toReport = new HashSet<>(next.scopesChangedSince(previous));
+        if (seen == null) {
+            toReport.addAll(next.scopes().keySet());
+        }
+        if (source.isUpdate(previous, next)) {
             try {
-                feed = feed(nodes, seen);
-                if (closed) {
-                    feed.close();
-                }
-                return;
-            } catch (ParleyException later) {
-                Nodes.pause(RETRY_AFTER_MILLIS, false);
+                applyState(next);
+                toReport.addAll(rejectedScopes);
+                rejectedScopes.clear();
+            } catch (RuntimeException | Error refusal) {
+                Set<String> suspects = suspects(next, Optional.of(previous));
+                reject(next, suspects, refusal);
+                toReport.addAll(suspects);
             }
         }
+        settle(next, toReport);
     }
 
-    private void take(JsonNode news) {
-        ConfigState next = seen.after(news);
-        boolean known = news.has("items") && next.values().equals(seen.values()) && next.revision() <= seen.revision();
-        if (known) {
-            return;
-        }
-        seen = next;
-        try {
-            taken = Taken.of(next, type, apply);
-            report(Optional.empty());
-        } catch (RuntimeException | Error refusal) {
-            LOG.log(Level.WARNING, "revision " + next.revision() + " of " + next.path() + " was refused", refusal);
-            report(Optional.of(refusal));
+    /** Gives a state to the program. Throws whatever the type or the program throws to refuse it. */
+    private void applyState(BoundState state) {
+        reports.reasons().protect(state.secrets());
+        T value = source.binder().bind(state.fragments(), type);
+        apply.accept(value);
+        applied = new Applied<>(value, state);
+    }
+
+    private void reject(BoundState state, Set<String> scopes, Throwable refusal) {
+        rejectedScopes.addAll(scopes);
+        rejectionReason = reports.reasons().of(refusal);
+        String message = "rejected revision " + state.revision() + " of " + source.name() + ": " + rejectionReason;
+        LOG.log(Level.WARNING, message, reports.reasons().hasNoSecrets() ? refusal : null);
+    }
+
+    /** Caches before it reports, so that a program restarts with at least the revision that the cluster shows as applied. */
+    private void settle(BoundState state, Set<String> toReport) {
+        // An unchanged value is cached with the newer versions of its layers, so that a later start blames only later
+        // changes.
+        cache.store(
+                state.fragments().equals(applied().state().fragments())
+                        ? state
+                        : applied().state());
+        recordVerdicts(state, toReport);
+        seen = state;
+    }
+
+    private void recordVerdicts(BoundState state, Set<String> scopes) {
+        for (String scope : scopes) {
+            Optional<String> rejection =
+                    rejectedScopes.contains(scope) ? Optional.of(rejectionReason) : Optional.empty();
+            account.record(scope, new Verdict(state.revision(), state.scopes().getOrDefault(scope, ""), rejection));
         }
     }
 
-    /** While no node takes reports, none can change the configuration either, so there is nothing to miss. */
-    private void report(Optional<Throwable> refusal) {
-        while (!closed && !reports.send(seen, refusal)) {
-            Nodes.pause(RETRY_AFTER_MILLIS, false);
+    /** A program whose access was revoked must not get its old configuration back by starting during an outage. */
+    private void deleteCacheIfDenied(ParleyException failure) {
+        if (failure.isDenied()) {
+            cache.delete();
         }
     }
 }

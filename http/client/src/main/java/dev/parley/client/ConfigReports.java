@@ -1,40 +1,67 @@
 package dev.parley.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.config.RejectionReasons;
+import dev.parley.client.config.ReportLedger;
+import dev.parley.client.config.ReportLedger.Account;
+import dev.parley.client.config.ReportLedger.Verdict;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 
-/** Tells the cluster which configuration this program uses, or why it does not use it. */
-record ConfigReports(Nodes nodes) {
+/** Tells the cluster which configuration this program uses, or why it rejects one. All bindings of a client share one instance. */
+final class ConfigReports {
     private static final System.Logger LOG = System.getLogger(ConfigReports.class.getName());
-    private static final int REASON_CHARS_MAX = 1_000;
 
-    /**
-     * @param refusal empty when the program uses this state
-     * @return false when no node has taken the report, so that it should be sent again
-     */
-    boolean send(ConfigState state, Optional<Throwable> refusal) {
+    private final Nodes nodes;
+    private final ReportLedger ledger = new ReportLedger();
+    private final RejectionReasons reasons = new RejectionReasons();
+
+    ConfigReports(Nodes nodes) {
+        this.nodes = nodes;
+    }
+
+    Account open(String subject) {
+        return ledger.open(subject);
+    }
+
+    RejectionReasons reasons() {
+        return reasons;
+    }
+
+    /** Sends the reports that a binding owes. Returns false if no node took one of them, so that the caller should try again. */
+    boolean flush(Account account) {
+        for (String scope : account.unsent()) {
+            if (!send(scope)) {
+                return false;
+            }
+            account.markSent(scope);
+        }
+        return true;
+    }
+
+    /** Synchronized so that one binding's older "applied" cannot overtake another binding's rejection. */
+    private synchronized boolean send(String scope) {
+        Optional<Verdict> report = ledger.report(scope);
+        if (report.isEmpty()) {
+            return true;
+        }
+        Optional<String> rejection = report.get().rejection();
         ObjectNode body = NodeReply.JSON
                 .createObjectNode()
                 .put("client", nodes.settings().name())
-                .put(state.isTree() ? "prefix" : "path", state.path())
-                .put("revision", state.revision())
-                .put("status", refusal.isPresent() ? "rejected" : "applied");
-        refusal.ifPresent(because -> body.put("reason", reason(because)));
+                .put(scope.endsWith("/") ? "prefix" : "path", scope)
+                .put("revision", report.get().revision())
+                .put("status", rejection.isPresent() ? "rejected" : "applied");
+        rejection.ifPresent(reason -> body.put("reason", reason));
         try {
             nodes.send(ClientRequest.post("/v1/config-acks", body));
             return true;
         } catch (ParleyException failure) {
-            boolean forGood = !failure.type().isEmpty();
-            if (forGood) {
-                LOG.log(Level.WARNING, "nobody is told who uses " + state.path() + ": " + failure.getMessage());
+            boolean refused = !failure.type().isEmpty();
+            if (refused) {
+                LOG.log(Level.WARNING, "the cluster refused the report on " + scope + ": " + failure.getMessage());
             }
-            return forGood;
+            return refused;
         }
-    }
-
-    private static String reason(Throwable refusal) {
-        String said = refusal.getMessage() == null ? refusal.toString() : refusal.getMessage();
-        return said.substring(0, Math.min(said.length(), REASON_CHARS_MAX));
     }
 }

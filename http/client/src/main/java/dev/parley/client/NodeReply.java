@@ -3,9 +3,8 @@ package dev.parley.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.client.ParleyException.Outcome;
-import java.io.IOException;
+import dev.parley.client.bind.VerbatimJson;
 import java.net.http.HttpHeaders;
 
 /** What a node answered. */
@@ -39,10 +38,6 @@ record NodeReply(int status, HttpHeaders headers, byte[] body) {
 
     /** Missing when it is no JSON. */
     static JsonNode parsed(byte[] text) {
-        try {
-            return JSON.readTree(text);
-        } catch (IOException malformed) {
-            return MissingNode.getInstance();
-        }
+        return VerbatimJson.parse(text);
     }
 }

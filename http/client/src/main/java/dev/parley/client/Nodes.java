@@ -104,7 +104,7 @@ final class Nodes {
             leave(asked);
             long pause = pauseMillis(tries);
             if (System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause) >= deadline) {
-                throw new ParleyException(
+                throw ParleyException.unavailable(
                         doubt ? Outcome.UNKNOWN : Outcome.NOT_APPLIED,
                         "no node served within " + longest.toMillis() + " ms; the last one: " + again.why());
             }
@@ -142,8 +142,8 @@ final class Nodes {
     }
 
     /** Begins a stream of events at the node of this turn. @param lines receives them after an answer of status 200 */
-    Attempt stream(int asked, ClientRequest request, EventLines lines) {
-        return attempt(asked, request, attempt(settings.timeout()).toNanos(), lines.handler());
+    Attempt stream(int asked, ClientRequest request, EventLines lines, Duration timeout) {
+        return attempt(asked, request, attempt(timeout).toNanos(), lines.handler());
     }
 
     private Attempt attempt(int asked, ClientRequest request, long nanos, HttpResponse.BodyHandler<byte[]> body) {
@@ -163,7 +163,12 @@ final class Nodes {
                     ? new Attempt.Unreached("no connection to " + node + " (" + broken + ")")
                     : new Attempt.Broken("the connection to " + node + " broke (" + broken + ")");
         } catch (InterruptedException interrupted) {
-            throw interrupted(request.changes());
+            if (!gate.closeIfUnsent()) {
+                throw interrupted(request.changes());
+            }
+            // The caller's next pause ends the call, with the outcome of the earlier attempts.
+            Thread.currentThread().interrupt();
+            return new Attempt.Unreached("the thread was interrupted");
         }
     }
 
@@ -173,7 +178,8 @@ final class Nodes {
     }
 
     /** Once. */
-    private <T> HttpResponse<T> exchange(int asked, ClientRequest request, SendGate gate, long nanos, HttpResponse.BodyHandler<T> body)
+    private <T> HttpResponse<T> exchange(
+            int asked, ClientRequest request, SendGate gate, long nanos, HttpResponse.BodyHandler<T> body)
             throws IOException, InterruptedException, TimeoutException {
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(node(asked) + request.target()))
                 .method(request.method(), gate);

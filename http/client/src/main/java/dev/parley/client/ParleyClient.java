@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.HeldLock.Kind;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -23,10 +24,12 @@ public final class ParleyClient {
 
     private final Nodes nodes;
     private final KeyClient keys;
+    private final ConfigReports reports;
 
     private ParleyClient(Nodes nodes) {
         this.nodes = nodes;
         this.keys = new KeyClient(nodes, "");
+        this.reports = new ConfigReports(nodes);
     }
 
     /**
@@ -120,6 +123,15 @@ public final class ParleyClient {
     }
 
     /**
+     * The configuration of an application, merged from its layers.
+     *
+     * @param profiles up to eight, of which later ones win; {@code default} if there is none
+     */
+    public AppClient app(String application, String... profiles) {
+        return new AppClient(nodes, reports, application, List.of(profiles));
+    }
+
+    /**
      * Binds a part of the configuration to a record, and follows its changes.
      *
      * <p>Each value is made into a {@code type} and given to {@code apply}. If one of them throws, the value that was there before stays. The
@@ -127,13 +139,15 @@ public final class ParleyClient {
      *
      * @param path of one value; or, with a slash at its end, of all values below it, which become the fields of one object. Without any value
      *     the object is empty
-     * @param type a record, whose constructor may refuse values; fields that it does not have are ignored
+     * @param type a record, whose constructor may refuse values; fields that it does not have are ignored. A component
+     *     without a value is null or an empty {@code Optional}; a primitive one is refused
      * @param apply takes a value over, for example by resizing a pool; the first one before this method returns, later ones on a thread of
      *     the binding
-     * @throws RuntimeException what {@code type} or {@code apply} threw at the first value
+     * @throws RuntimeException what {@code type} or {@code apply} threw at the first value, unless a {@linkplain
+     *     ClientSettings#withCache cached} value could take its place
      */
     public <T> ConfigBinding<T> bind(String path, Class<T> type, Consumer<? super T> apply) {
-        return ConfigBinding.open(nodes, path, type, apply);
+        return ConfigBinding.open(new PathSource(nodes, path), nodes.settings(), reports, type, apply);
     }
 
     /** As {@link #bind(String, Class, Consumer)}, for a program that looks at {@link ConfigBinding#get()} whenever it needs the value. */

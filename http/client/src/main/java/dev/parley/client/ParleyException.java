@@ -20,14 +20,30 @@ public final class ParleyException extends RuntimeException {
     private final Outcome outcome;
     private final transient JsonNode problem;
 
-    ParleyException(Outcome outcome, String message, JsonNode problem) {
+    /** The HTTP status of a refusal, 503 if no node served the request in time, and 0 for failures within the client. */
+    private final int status;
+
+    ParleyException(Outcome outcome, String message, JsonNode problem, int status) {
         super(message);
         this.outcome = outcome;
         this.problem = problem;
+        this.status = status;
     }
 
     ParleyException(Outcome outcome, String message) {
-        this(outcome, message, MissingNode.getInstance());
+        this(outcome, message, MissingNode.getInstance(), 0);
+    }
+
+    static ParleyException unavailable(Outcome outcome, String message) {
+        return new ParleyException(outcome, message, MissingNode.getInstance(), 503);
+    }
+
+    boolean isUnavailable() {
+        return status == 503;
+    }
+
+    boolean isDenied() {
+        return status == 401 || status == 403;
     }
 
     /** Whether the write happened. */

@@ -90,7 +90,8 @@ class FailOverTest {
     @Test
     void aWriteWhoseTlsHandshakeStallsIsNotApplied() throws IOException {
         try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            assertEquals(Outcome.NOT_APPLIED, outcome(() -> keysAt("https", silent).put("a", "1")));
+            assertEquals(
+                    Outcome.NOT_APPLIED, outcome(() -> keysAt("https", silent).put("a", "1")));
         }
     }
 

@@ -43,8 +43,9 @@ class JavaPageTest {
         try (TestServer server = TestServer.start();
                 URLClassLoader loader =
                         new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
-            server.put("/v1/config/db/size", "5");
-            server.put("/v1/config/db/patience", "\"30s\"");
+            server.put("/v1/config/orders/_base/db/max-size", "10");
+            server.put("/v1/config/orders/prod/db/max-size", "20");
+            server.put("/v1/config/orders/_base/db/timeout", "\"30s\"");
             String connected = NODE.matcher(blocks.get(0)).replaceAll("127.0.0.1:" + server.port());
             compile(connected, blocks.subList(1, blocks.size()));
             Class<?> examples = loader.loadClass("Examples");
@@ -71,8 +72,8 @@ class JavaPageTest {
     }
 
     private void compile(String connected, List<String> blocks) throws IOException {
-        var source =
-                new StringBuilder("import dev.parley.client.*;\nimport java.time.Duration;\npublic class Examples {\n");
+        var source = new StringBuilder(
+                "import dev.parley.client.*;\nimport java.time.Duration;\nimport java.util.Optional;\npublic class Examples {\n");
         for (String block : blocks) {
             source.append("public static void example%d(java.io.PrintStream out) throws Exception {\n"
                             .formatted(blocks.indexOf(block) + 1))

@@ -107,7 +107,7 @@ public final class TestServer implements AutoCloseable {
         return new TestServer(Optional.of(node), http, Set.of());
     }
 
-    static TestServer start(HttpConfig config) {
+    public static TestServer start(HttpConfig config) {
         SingleNode node = SingleNode.start();
         ParleyHttp http = listen(
                 node.replica(), Set.of(), Checkpoints.NONE, board(), gossipedAlone(), ProcessService.NONE, config);

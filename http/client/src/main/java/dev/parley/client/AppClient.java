@@ -1,0 +1,44 @@
+package dev.parley.client;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The configuration of one application, merged from the layers of its profiles. Get one from {@link ParleyClient#app}. */
+public final class AppClient {
+    private final Nodes nodes;
+    private final ConfigReports reports;
+    private final String application;
+    private final List<String> profiles;
+
+    AppClient(Nodes nodes, ConfigReports reports, String application, List<String> profiles) {
+        this.nodes = nodes;
+        this.reports = reports;
+        this.application = application;
+        this.profiles = profiles.isEmpty() ? List.of("default") : profiles;
+    }
+
+    /**
+     * Binds a part of the application's configuration to a record, with its secrets opened, and follows its changes.
+     *
+     * <p>If a value does not fit {@code type}, or the record's constructor or {@code apply} throws, the previous value stays in use. The
+     * client reports each changed layer as applied or rejected, so a roll-out of a bad value stops.
+     *
+     * @param path relative to the layers, such as {@code db/}; slashes and dots are equivalent. An empty path binds everything
+     * @param type a record whose components are required unless they are {@code Optional}; values that it has no component for are
+     *     ignored
+     * @param apply puts a value into use, for example by resizing a pool. It gets the first value before this method returns, and later
+     *     ones on the binding's own thread
+     * @throws ParleyException if a node refuses the read, or if no node answers and there is no {@linkplain ClientSettings#withCache
+     *     cached} value
+     * @throws RuntimeException what {@code type} or {@code apply} threw for the first value, unless a cached value could take its place
+     */
+    public <T> ConfigBinding<T> bind(String path, Class<T> type, Consumer<? super T> apply) {
+        var source = new LayersSource(nodes, application, profiles, path);
+        return ConfigBinding.open(source, nodes.settings(), reports, type, apply);
+    }
+
+    /** As {@link #bind(String, Class, Consumer)}, for a program that calls {@link ConfigBinding#get()} whenever it needs the value. */
+    public <T> ConfigBinding<T> bind(String path, Class<T> type) {
+        return bind(path, type, value -> {});
+    }
+}

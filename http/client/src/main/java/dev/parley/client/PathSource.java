@@ -1,0 +1,116 @@
+package dev.parley.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.bind.ValueBinder;
+import dev.parley.client.config.BoundState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Follows one path, or all paths below a prefix, with a watch. The revision of a state is the one that last changed its values. */
+final class PathSource implements BindingSource {
+    private final Nodes nodes;
+    private final String path;
+
+    private SortedMap<String, JsonNode> values = new TreeMap<>();
+    private long revision;
+    private volatile Optional<ChangeFeed> feed = Optional.empty();
+    private volatile boolean closed;
+
+    /** @param path a prefix if it ends with a slash */
+    PathSource(Nodes nodes, String path) {
+        this.nodes = nodes;
+        this.path = path;
+    }
+
+    @Override
+    public String name() {
+        return path;
+    }
+
+    @Override
+    public ValueBinder binder() {
+        return ValueBinder.PASSING_NULL;
+    }
+
+    @Override
+    public BoundState read(Duration timeout) {
+        feed.ifPresent(ChangeFeed::close);
+        String target = "/v1/config-watch?" + (isPrefix() ? "prefix=" : "path=") + ClientRequest.encode(path);
+        ChangeFeed opened = ChangeFeed.openWithState(nodes, target, timeout);
+        feed = Optional.of(opened);
+        if (closed) {
+            opened.close();
+        }
+        SortedMap<String, JsonNode> current = new TreeMap<>();
+        long newest = 0;
+        for (JsonNode item : opened.next().orElseThrow().path("items")) {
+            current.put(item.path("path").asText(), item.path("value"));
+            newest = Math.max(newest, item.path("mod_revision").asLong());
+        }
+        // The items do not show the revision of a deletion, so an unchanged state keeps the revision that is already
+        // known.
+        revision = current.equals(values) ? Math.max(revision, newest) : newest;
+        values = current;
+        return state();
+    }
+
+    @Override
+    public Optional<BoundState> awaitChange() {
+        return feed.orElseThrow()
+                .next()
+                .map(change ->
+                        change.has("compacted_revision") ? read(nodes.settings().timeout()) : after(change));
+    }
+
+    private BoundState after(JsonNode change) {
+        revision = change.path("revision").asLong();
+        for (JsonNode event : change.path("events")) {
+            if (event.path("type").asText().equals("delete")) {
+                values.remove(event.path("path").asText());
+            } else {
+                values.put(event.path("path").asText(), event.path("value"));
+            }
+        }
+        return state();
+    }
+
+    /** Every write counts, even one that repeats the value. */
+    @Override
+    public boolean isUpdate(BoundState previous, BoundState next) {
+        return next.revision() > previous.revision() || !next.fragments().equals(previous.fragments());
+    }
+
+    private BoundState state() {
+        List<JsonNode> fragments = isPrefix() && !values.isEmpty() ? List.of(tree()) : List.copyOf(values.values());
+        return new BoundState(revision, fragments, Map.of(path, Long.toString(revision)), Set.of());
+    }
+
+    private JsonNode tree() {
+        ObjectNode root = NodeReply.JSON.createObjectNode();
+        values.forEach((at, value) -> {
+            String[] names = at.substring(path.length()).split("/", -1);
+            ObjectNode object = root;
+            for (int i = 0; i < names.length - 1; i++) {
+                object = object.withObjectProperty(names[i]);
+            }
+            object.set(names[names.length - 1], value);
+        });
+        return root;
+    }
+
+    private boolean isPrefix() {
+        return path.endsWith("/");
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        feed.ifPresent(ChangeFeed::close);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.parley.client.bind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds values in a tree whose keys may span several levels: {@code {"db":{"pool":20}}} and {@code {"db.pool":20}} both set {@code
+ * db.pool}. One name can therefore have several <em>fragments</em>, which {@link TreeShaper} joins once their type is known.
+ */
+public final class DottedNames {
+    private DottedNames() {}
+
+    /**
+     * Returns the fragments of a name.
+     *
+     * @param path with slashes or dots between its levels; empty for the whole tree
+     */
+    public static List<JsonNode> select(JsonNode tree, String path) {
+        String name = path.replaceFirst("/$", "").replace('/', '.');
+        if (name.isEmpty()) {
+            return List.of(tree);
+        }
+        List<JsonNode> fragments = new ArrayList<>();
+        collect(tree, name, fragments);
+        return fragments;
+    }
+
+    private static void collect(JsonNode tree, String name, List<JsonNode> fragments) {
+        for (Map.Entry<String, JsonNode> entry : tree.properties()) {
+            String key = entry.getKey();
+            if (key.equals(name)) {
+                fragments.add(entry.getValue());
+            } else if (key.startsWith(name) && isSeparator(key.charAt(name.length()))) {
+                fragments.add(below(key, name.length(), entry.getValue()));
+            } else if (name.startsWith(key + ".")) {
+                collect(entry.getValue(), name.substring(key.length() + 1), fragments);
+            }
+        }
+    }
+
+    /** Returns where the level that begins at {@code from} ends: at a dot, at an index such as {@code [0]}, or with the key. */
+    static int endOfLevel(String key, int from) {
+        int end = Math.min(from + 1, key.length());
+        while (end < key.length() && !isSeparator(key.charAt(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    /** Returns the fragment that an entry contributes to the name {@code key.substring(0, end)}. */
+    static JsonNode below(String key, int end, JsonNode value) {
+        if (end == key.length()) {
+            return value;
+        }
+        String rest = key.substring(key.charAt(end) == '.' ? end + 1 : end);
+        return JsonNodeFactory.instance.objectNode().set(rest, value);
+    }
+
+    private static boolean isSeparator(char c) {
+        return c == '.' || c == '[';
+    }
+}

@@ -1,0 +1,110 @@
+package dev.parley.client.bind;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+
+/** Makes an instance of a program's type from stored values, or refuses them with a reason. */
+public enum ValueBinder {
+    /** A record component without a value is refused unless it is an {@code Optional}. */
+    REQUIRING_MEMBERS,
+
+    /** A record component without a value is null, so the record's constructor can supply a default. Primitives are required. */
+    PASSING_NULL;
+
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            // Another program, or the next version of this one, may need the other values.
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+            .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+            // These three cover the types that Jackson still converts itself, such as JsonNode and AtomicLong.
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .addModule(new ExactTypesModule())
+            .build();
+
+    /**
+     * @param fragments all that is stored under the bound name; none stands for an empty object
+     * @throws UnbindableValue if a value does not fit its type
+     * @throws IllegalArgumentException with the program's own message, if one of its constructors or setters refuses a value
+     */
+    public <T> T bind(List<JsonNode> fragments, Class<T> type) {
+        JavaType target = MAPPER.constructType(type);
+        if (fragments.isEmpty() && TreeShaper.isScalar(target)) {
+            throw new UnbindableValue("", TreeShaper.NOT_SET);
+        }
+        TreeShaper shaper = new TreeShaper(MAPPER.getDeserializationConfig());
+        JsonNode shaped = shaper.shape(
+                fragments.isEmpty() ? List.of(JsonNodeFactory.instance.objectNode()) : fragments, target, "");
+        if (this == REQUIRING_MEMBERS && (shaped.isNull() || !shaper.missing().isEmpty())) {
+            throw new UnbindableValue(String.join(", ", shaper.missing()), TreeShaper.NOT_SET);
+        }
+        try {
+            // Jackson reads text rather than the tree, because only then do its readers see the digits as they were
+            // stored.
+            return MAPPER.readValue(VerbatimJson.write(shaped), target);
+        } catch (JsonMappingException unfit) {
+            throw refusal(unfit, shaper.missing());
+        } catch (IOException overLimit) {
+            throw new UnbindableValue("", "the value is nested too deeply, or has a number or a name that is too long");
+        }
+    }
+
+    /** Jackson's exception is never kept as the cause, because its message quotes the value. */
+    private static IllegalArgumentException refusal(JsonMappingException unfit, List<String> missing) {
+        String path = path(unfit);
+        if (unfit instanceof ExactTypesModule.Mismatch) {
+            return new UnbindableValue(path, unfit.getOriginalMessage());
+        }
+        if (unfit instanceof InvalidDefinitionException definition && definition.getType() != null) {
+            return new UnbindableValue(
+                    path, "Jackson cannot create a " + definition.getType().toCanonical());
+        }
+        if (unfit instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
+            return new UnbindableValue(path, "expected " + describe(mismatch.getTargetType()));
+        }
+        boolean ofJdkType =
+                unfit instanceof ValueInstantiationException failed && TreeShaper.isScalar(failed.getType());
+        if (!ofJdkType && unfit.getCause() instanceof RuntimeException thrown) {
+            String message = thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
+            String hint = missing.isEmpty() ? "" : " (" + String.join(", ", missing) + ": " + TreeShaper.NOT_SET + ")";
+            return new IllegalArgumentException(message + hint, thrown);
+        }
+        return new UnbindableValue(path, "the value does not fit its type");
+    }
+
+    private static String path(JsonMappingException unfit) {
+        StringBuilder path = new StringBuilder();
+        for (JsonMappingException.Reference step : unfit.getPath()) {
+            if (step.getFieldName() == null) {
+                path.append('[').append(step.getIndex()).append(']');
+            } else {
+                path.append(path.isEmpty() ? "" : "/").append(step.getFieldName());
+            }
+        }
+        return path.toString();
+    }
+
+    private static String describe(Class<?> type) {
+        if (type.isEnum()) {
+            return "one of " + Arrays.toString(type.getEnumConstants());
+        }
+        return type.isArray() || Collection.class.isAssignableFrom(type)
+                ? "a list"
+                : "a value of type " + type.getSimpleName();
+    }
+}

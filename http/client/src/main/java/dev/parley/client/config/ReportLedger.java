@@ -1,0 +1,103 @@
+package dev.parley.client.config;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Combines the verdicts of a client's bindings into one report for each scope.
+ *
+ * <p>The cluster keeps only the last report of a client about a path or prefix, and all bindings of an application report on the same
+ * layers. A scope is therefore rejected as long as any binding rejects it, and otherwise applied up to the revision that the slowest
+ * binding has reached.
+ *
+ * <p>A rejection outlives its binding, so that neither a failed {@code bind} nor the order in which a program closes its bindings
+ * turns it into "applied". It ends when the scope changes, or when the same thing is bound again.
+ */
+public final class ReportLedger {
+    private final Map<String, Map<Account, Verdict>> verdictsByScope = new HashMap<>();
+
+    /**
+     * @param version of the scope's entries at that revision
+     * @param rejection the reason, or empty if the revision was applied
+     */
+    public record Verdict(long revision, String version, Optional<String> rejection) {}
+
+    /** Returns what the cluster should be told about a scope, if any binding has a verdict on it. */
+    public synchronized Optional<Verdict> report(String scope) {
+        var verdicts = verdictsByScope.getOrDefault(scope, Map.of()).values();
+        Comparator<Verdict> byRevision = Comparator.comparingLong(Verdict::revision);
+        return verdicts.stream()
+                .filter(verdict -> verdict.rejection().isPresent())
+                .max(byRevision)
+                .or(() -> verdicts.stream().min(byRevision));
+    }
+
+    /** @param subject what is bound, and to which type */
+    public Account open(String subject) {
+        return new Account(subject);
+    }
+
+    /** The verdicts of one binding. */
+    public final class Account {
+        private final String subject;
+        private final Set<String> unsent = new HashSet<>();
+        private boolean closed;
+
+        private Account(String subject) {
+            this.subject = subject;
+        }
+
+        public void record(String scope, Verdict verdict) {
+            synchronized (ReportLedger.this) {
+                if (closed) {
+                    return;
+                }
+                Map<Account, Verdict> verdicts = verdictsByScope.computeIfAbsent(scope, key -> new HashMap<>());
+                verdicts.entrySet().removeIf(old -> old.getKey().closed && supersedes(verdict, old));
+                verdicts.put(this, verdict);
+                unsent.add(scope);
+            }
+        }
+
+        private boolean supersedes(Verdict verdict, Map.Entry<Account, Verdict> old) {
+            return old.getKey().subject.equals(subject)
+                    || (verdict.revision() > old.getValue().revision()
+                            && !verdict.version().equals(old.getValue().version()));
+        }
+
+        /** Returns the scopes whose report this binding still has to send. */
+        public Set<String> unsent() {
+            synchronized (ReportLedger.this) {
+                return new TreeSet<>(unsent);
+            }
+        }
+
+        public void markSent(String scope) {
+            synchronized (ReportLedger.this) {
+                unsent.remove(scope);
+            }
+        }
+
+        /** Stops holding back the reports of other bindings. Those that change as a result become {@link #unsent}. */
+        public void close() {
+            synchronized (ReportLedger.this) {
+                closed = true;
+                verdictsByScope.forEach((scope, verdicts) -> {
+                    Verdict own = verdicts.get(this);
+                    if (own != null && own.rejection().isEmpty()) {
+                        verdicts.remove(this);
+                        if (verdicts.values().stream().anyMatch(other -> other.revision() > own.revision())) {
+                            unsent.add(scope);
+                        }
+                    }
+                });
+                verdictsByScope.values().removeIf(Map::isEmpty);
+            }
+        }
+    }
+}
