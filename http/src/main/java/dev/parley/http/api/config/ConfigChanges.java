@@ -145,19 +145,19 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
     private static void reasons(JsonWriter json, ConfigProposal ended) {
         json.name("errors").array();
         ended.votes().stream().filter(vote -> !vote.ack()).forEach(vote -> {
-            json.object().name("field").text(rejectedPath(ended, vote.reason()));
+            json.object().name("field").text(rejectedPath(ended.changes(), vote.reason()));
             json.name("rule").text(vote.node() + ": " + vote.reason()).end();
         });
         json.endArray();
     }
 
     /** A voter's reason begins with the first path that it objects to. */
-    private static String rejectedPath(ConfigProposal proposal, String reason) {
-        return proposal.changes().stream()
+    static String rejectedPath(List<ConfigCommand.ConfigChange> changes, String reason) {
+        return changes.stream()
                 .map(change -> change.path().toString())
                 .filter(path -> reason.startsWith(path + ": "))
                 .max(Comparator.comparingInt(String::length))
-                .orElseGet(() -> proposal.changes().getFirst().path().toString());
+                .orElseGet(() -> changes.getFirst().path().toString());
     }
 
     static Problem rejected(List<Fault> faults) {

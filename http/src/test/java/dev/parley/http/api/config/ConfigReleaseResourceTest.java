@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
+import dev.parley.store.data.Key;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -273,5 +277,14 @@ class ConfigReleaseResourceTest {
                             .get("complete_since")
                             .asInt());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'db/port: must be an integer', db/port", "'db: x: too long', 'db: x'", "'no path here', db/host"})
+    void aRejectionByAnotherMemberNamesThePathOfItsReason(String reason, String path) {
+        var changes = Stream.of("db/host", "db", "db: x", "db/port")
+                .map(name -> new ConfigCommand.ConfigChange(Key.of(name), Optional.empty()))
+                .toList();
+        assertEquals(path, ConfigChanges.rejectedPath(changes, reason));
     }
 }
