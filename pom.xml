@@ -51,8 +51,11 @@
     <playwright.version>1.64.0</playwright.version>
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <!-- 2.5, which Jackson brings, damages a surrogate pair at the end of its buffer. -->
+    <snakeyaml.version>2.7</snakeyaml.version>
     <snappy.version>1.1.10.10</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <tomlj.version>2.2.0</tomlj.version>
     <!-- ConsoleFile names this version, too. -->
     <yaml-js.version>2.3.1</yaml-js.version>
     <!-- 3.9.3 loses data; the parent POM of 3.9.6 is missing from Maven Central. -->
@@ -275,6 +278,17 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
+      </dependency>
+      <!-- Jackson's TOML parser silently drops digits from integers of 19 digits. -->
+      <dependency>
+        <groupId>org.tomlj</groupId>
+        <artifactId>tomlj</artifactId>
+        <version>${tomlj.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

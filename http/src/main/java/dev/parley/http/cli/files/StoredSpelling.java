@@ -27,11 +27,19 @@ final class StoredSpelling {
     private final NavigableMap<String, FileValue> wanted;
     private final Map<String, FileValue> listConflicts = new HashMap<>();
 
+    /** {@code HOSTS_2} is no new element of the list {@code hosts} if another entry is exported under that name. */
+    private final Set<String> storedVariables = new HashSet<>();
+
     StoredSpelling(FileLayer files, StoredLayer stored) {
         this.stored = stored;
         this.wanted = files.values();
         Set<FileFormat> formats = new HashSet<>();
         wanted.values().forEach(value -> formats.add(value.file().format()));
+        if (formats.contains(FileFormat.ENV)) {
+            stored.values()
+                    .forEach((path, value) -> storedVariables.addAll(
+                            variables(scalars(path, value)).keySet()));
+        }
         stored.values().forEach((path, value) -> {
             matchUnescapedExport(path);
             if (formats.contains(FileFormat.PROPERTIES)) {
@@ -98,7 +106,8 @@ final class StoredSpelling {
             String path, JsonNode value, Map<String, String> lines, String elementPrefix, FileFormat format) {
         boolean isSame = !lines.isEmpty()
                 && (!value.isArray()
-                        || lines.keySet().containsAll(elements(elementPrefix).keySet()))
+                        || elements(elementPrefix).keySet().stream()
+                                .allMatch(element -> lines.containsKey(element) || storedVariables.contains(element)))
                 && lines.entrySet().stream().allMatch(line -> hasText(line.getKey(), line.getValue(), format));
         if (!isSame) {
             return false;

@@ -61,8 +61,8 @@ public enum FileFormat {
                 ? new String(content, StandardCharsets.ISO_8859_1)
                 : TextFile.decode(diagnostics.file(), content);
         return switch (this) {
-            case TOML -> JacksonFiles.toml(text, diagnostics);
-            case JSON -> JacksonFiles.json(text, diagnostics);
+            case TOML -> List.of(TomlFile.parse(text, diagnostics));
+            case JSON -> JsonFile.parse(text, diagnostics);
             case YAML, YML -> YamlFile.parse(text, diagnostics);
             case PROPERTIES -> PropertiesFile.parse(text, diagnostics);
             case ENV -> List.of(EnvFile.parse(text, diagnostics));

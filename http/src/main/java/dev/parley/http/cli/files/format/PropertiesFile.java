@@ -41,7 +41,7 @@ final class PropertiesFile {
                 while (next < lines.size() && isContinued(lines.get(next - 1))) {
                     next++;
                 }
-                load(String.join("\n", lines.subList(first, next)), first + 1);
+                load(String.join("\n", lines.subList(first, next)) + "\n", first + 1);
             }
         }
         return documents;
