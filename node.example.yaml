@@ -159,7 +159,8 @@
 
     # All 3 or 5 members of the embedded ensemble, this node included, the same list on each of them. An item is
     # <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>. Without it the ensemble is
-    # this one server.
+    # this one server. The list only founds a cluster: a node with data keeps its stored servers, and takes only
+    # their new addresses from this list.
     # A list, PARLEY_ZOOKEEPER_EMBEDDED_PEERS
     #peers:
 

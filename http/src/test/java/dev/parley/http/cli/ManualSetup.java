@@ -8,6 +8,7 @@ import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Arrays;
 
 /** What runs before the first example of a page that needs it. The ports are those of the manual, moved by as much as 7070. */
@@ -19,6 +20,10 @@ enum ManualSetup {
             // Most pages need one, and in this process it starts in a fraction of the time.
             NodeConfig config = NodeConfig.from(new ConfigSources()
                     .flag(Setting.NODE_ID.key(), "dev")
+                    .flag(
+                            Setting.CONFIG_KEY_FILE.key(),
+                            ClusterLayout.sealingKeyFile(directory, new SecureRandom())
+                                    .toString())
                     .flag(Setting.HTTP_PORT.key(), Integer.toString(port))
                     .flag(
                             Setting.DATA_DIRECTORY.key(),

@@ -53,6 +53,7 @@ final class ManualTest {
         IntStream.range(0, AT_ONCE).forEach(typist -> ports.add(first + typist * ManualShell.PORTS));
         // The longest first, so that none is still typed when the others are done.
         List<ManualPage> pages = ManualPage.all().stream()
+                .filter(page -> page.name().matches(System.getProperty("manual.pages", ".*")))
                 .sorted(Comparator.comparingLong(ManualPage::programs).reversed())
                 .toList();
         assertFalse(pages.isEmpty());

@@ -185,7 +185,7 @@ public enum Setting {
             "All 3 or 5 members of the embedded ensemble, this node included, the same list on each of"
                     + " them. An item is"
                     + " <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>. Without it the"
-                    + " ensemble is this one server."),
+                    + " ensemble is this one server. The list only founds a cluster: a node with data keeps its stored servers, and takes only their new addresses from this list."),
     EMBEDDED_ADDRESS(
             "zookeeper.embedded.address",
             SettingType.HOST,
