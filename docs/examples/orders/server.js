@@ -8,4 +8,4 @@ if (!(pool >= 1 && pool <= 100)) {
 }
 
 const server = http.createServer((request, response) => response.end(`pool ${pool}\n`));
-server.listen(process.env.PORT ?? 0, "127.0.0.1", () => console.log(`serving with a pool of ${pool}`));
+server.listen(0, "127.0.0.1", () => console.log(`serving with a pool of ${pool}`));

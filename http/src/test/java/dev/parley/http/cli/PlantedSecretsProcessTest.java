@@ -192,7 +192,7 @@ final class PlantedSecretsProcessTest {
         asAdmin("PUT", "/v1/config-schemas/orders/prod/other", "{\"not\":{}}");
         refused("PUT", "/v1/config/orders/prod/other", stored, admin);
         refused("PUT", "/v1/config/orders/dev/password", stored, admin);
-        places.put("history", asAdmin("GET", "/v1/config-history", ""));
+        places.put("history", asAdmin("GET", "/v1/config-history?prefix=orders/", ""));
     }
 
     /** Tables and backups hold only what has passed through this log. Finding the sealed text there shows that the search can see values. */
