@@ -57,7 +57,7 @@ public final class Checkers {
                 "counter",
                 "add, read; every read is within bounds",
                 initial -> new CounterChecker(wholeNumber("counter", initial).orElse(0L)));
-        add("watch", "write, delete, watch, log; every event arrives once and in order", WatchChecker::new);
+        add("watch", "write, delete, watch, log, get, get-all, list; every event arrives once and in order, and reads agree", WatchChecker::new);
         add("unique-ids", "generate; no id is generated twice", UniqueIdsChecker::new);
         add(
                 "list-append",
@@ -92,7 +92,7 @@ public final class Checkers {
         add("chat", "post, read, history; every message once and in one order on all nodes", ChatChecker::new);
         add(
                 "config",
-                "set, delete, release, read, history; every agreed change once, whole and in one order",
+                "set, delete, release, read, layers, history; every agreed change once, whole and in one order",
                 ConfigHistoryChecker::new);
         add(
                 "rollout",

@@ -20,8 +20,8 @@ import java.util.TreeSet;
  * Decides whether all members committed the same changes of the configuration, each once, whole, by a majority and in
  * the order of real time. A change ({@code set}, {@code delete} or {@code release} of {@code {change, values}}) returns
  * its {@code revision}, and the {@code acks} of how many {@code voters} when they are known. A {@code read} of a path
- * returns the revision whose state it shows. The {@code history} that each node returned at the end decides what was
- * committed.
+ * returns the revision whose state it shows, and so does {@code layers}, which returns the values of all paths. The
+ * {@code history} that each node returned at the end decides what was committed.
  */
 final class ConfigHistoryChecker implements Checker {
     private static final Set<String> CHANGES = Set.of("set", "delete", "release");
@@ -92,8 +92,26 @@ final class ConfigHistoryChecker implements Checker {
                                     + operation.output().text() + ".",
                             operation);
                 }
+            } else if (operation.f().equals("layers")) {
+                if (operation.ok()) {
+                    checkLayers(operation);
+                }
             } else if (!operation.f().equals("history")) {
                 throw operation.unknownTo("config");
+            }
+        }
+
+        /** A release is committed at one revision, so a read that equals the state at its revision cannot show half of one. */
+        private void checkLayers(Operation read) {
+            Set<String> paths = new TreeSet<>(valuesByPath.keySet());
+            paths.addAll(read.output().members().keySet());
+            paths.removeIf(path -> mayHold(path, revision(read), read.output().get(path)));
+            if (!paths.isEmpty()) {
+                report(
+                        "wrong-layers",
+                        "The layers at revision " + revision(read) + " show "
+                                + read.output().text() + ", which differs from that revision in " + paths + ".",
+                        read);
             }
         }
 

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * Decides whether watches kept their guarantees, also when a watcher went on at another node. A {@code watch} returns
  * the messages of one session, a {@code log} those of a session from the beginning to the revision {@code until}.
  * Sessions are judged against the union of what all of them received, which must contain every acknowledged write.
+ * {@link SnapshotReads} compares reads with the same union.
  */
 final class WatchChecker implements Checker {
 
@@ -38,14 +39,18 @@ final class WatchChecker implements Checker {
      */
     private record Session(String watcher, long from, List<Response> responses, Optional<Long> compacted, int line) {
 
-        /** Whether the session must have delivered the events of this revision. */
-        boolean covers(long revision) {
+        /** The revisions whose events the session must have delivered. */
+        Optional<SnapshotReads.Span> span() {
             if (responses.isEmpty()) {
-                return false;
+                return Optional.empty();
             }
             Response first = responses.getFirst();
             long begin = from > 0 ? from : first.revision() + (first.bookmark() ? 1 : 0);
-            return begin <= revision && revision <= responses.getLast().revision();
+            return Optional.of(new SnapshotReads.Span(begin, responses.getLast().revision()));
+        }
+
+        boolean covers(long revision) {
+            return span().filter(span -> span.first() <= revision && revision <= span.last()).isPresent();
         }
 
         /** The revision from which the watcher goes on in its next session. */
@@ -89,7 +94,9 @@ final class WatchChecker implements Checker {
                     new Finding("no-evidence", "", "Writes were acknowledged, but no watch received anything.");
             return new Verdict(Validity.UNKNOWN, List.of(reason), facts);
         }
-        return Verdict.of(findings, facts);
+        List<SnapshotReads.Span> spans =
+                sessions.stream().flatMap(session -> session.span().stream()).toList();
+        return Verdict.of(findings, facts).and(new SnapshotReads(received.values(), spans).check(operations));
     }
 
     private static Session session(Operation operation) {

@@ -88,6 +88,11 @@ public sealed interface Json {
         return List.of();
     }
 
+    /** Returns the members of an object; any other value has none. */
+    default Map<String, Json> members() {
+        return Map.of();
+    }
+
     /** The whole number, or {@code otherwise} when this is not one. */
     default long asLong(long otherwise) {
         return this instanceof Int(long value) ? value : otherwise;

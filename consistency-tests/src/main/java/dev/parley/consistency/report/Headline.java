@@ -26,6 +26,7 @@ final class Headline {
                 "A sum is wrong: a change was applied twice, in part or not at all";
             case "diverged", "incompatible-order", "differs", "events-differ" ->
                 "Two reads of the same state contradict each other";
+            case "wrong-snapshot", "wrong-layers" -> "A read does not show the state at the revision that it names";
             case "damaged", "torn", "later" -> "A backup is damaged, or not the store at one revision";
             default ->
                 finding.kind().startsWith("G") || finding.kind().equals("lost-update")

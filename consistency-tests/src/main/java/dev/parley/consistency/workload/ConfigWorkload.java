@@ -15,32 +15,40 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Changes a few paths of the configuration, one or two at a time, through every node and often with less time than the votes take. Finds changes that are
- * committed after they were refused, without a majority, in part or out of order, and nodes that do not show them. The author of each change is its number,
- * so that the history of every node tells which changes were committed.
+ * Changes a few paths in three layers of one application, through every node and often with less time than the votes take. Each release spans several
+ * layers. Finds changes that are committed after they were refused, without a majority, in part or out of order, nodes that do not show them, and reads of
+ * all layers that show half a release. The author of each change is its number, so that the history of every node tells which changes were committed.
  */
 public final class ConfigWorkload implements Workload {
-    private static final int PATHS = 6;
+    private static final List<String> LAYERS = List.of("_base", "prod", "eu");
+    private static final int PATHS_PER_LAYER = 2;
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
 
+    private final String application;
     private final String prefix;
     private final AtomicLong changes = new AtomicLong();
 
     public ConfigWorkload(String prefix) {
-        this.prefix = prefix + "/config/";
+        this.application = prefix;
+        this.prefix = prefix + "/";
     }
 
     @Override
     public Call next(int client, Random random) {
-        String path = prefix + random.nextInt(PATHS);
+        String path = pathIn(LAYERS.get(random.nextInt(LAYERS.size())), random);
         String asked = "?timeout=" + (100 + random.nextInt(random.nextInt(3) == 0 ? 1_900 : 300)) + "ms&quorum="
                 + (random.nextInt(3) == 0 ? "all" : "majority");
         return switch (random.nextInt(9)) {
-            case 0, 1, 2 -> new Call("read", path, Json.NULL, node -> read(node, path));
+            case 0 -> new Call("read", path, Json.NULL, node -> read(node, path));
+            case 1, 2 -> new Call("layers", "", Json.NULL, this::layers);
             case 3 -> delete(path, asked);
-            case 4, 5 -> release(path, prefix + random.nextInt(PATHS), asked);
+            case 4, 5 -> release(random, asked);
             default -> set(path, asked);
         };
+    }
+
+    private String pathIn(String layer, Random random) {
+        return prefix + layer + "/" + random.nextInt(PATHS_PER_LAYER);
     }
 
     private static String url(String path) {
@@ -57,12 +65,14 @@ public final class ConfigWorkload implements Workload {
         return change("delete", number, Map.of(path, Json.NULL), "DELETE", url(path) + asked, "");
     }
 
-    /** Sets one path and deletes another, as one change. */
-    private Call release(String path, String other, String asked) {
+    /** Deletes a path in one layer and sets a path in each of the others, as one change. */
+    private Call release(Random random, String asked) {
         Json number = Json.of(changes.incrementAndGet());
+        String shrinking = LAYERS.get(random.nextInt(LAYERS.size()));
         Map<String, Json> values = new LinkedHashMap<>();
-        values.put(other, Json.NULL);
-        values.put(path, number);
+        for (String layer : LAYERS) {
+            values.put(pathIn(layer, random), layer.equals(shrinking) ? Json.NULL : number);
+        }
         List<Json> steps = new ArrayList<>();
         values.forEach((at, value) -> steps.add(Store.object(
                 value.isNull()
@@ -108,6 +118,23 @@ public final class ConfigWorkload implements Workload {
             return Completion.readFailed(reply);
         }
         return Completion.ok(reply.status() == 200 ? reply.json() : Json.NULL).with("revision", revision(reply));
+    }
+
+    /** Returns the entries by their whole paths. Layers that all applications share belong to the cluster's users, and are ignored. */
+    private Completion layers(NodeClient node) {
+        String profiles = String.join(",", LAYERS.subList(1, LAYERS.size()));
+        Reply reply = node.send("GET", "/v1/config-apps/" + application + "?as=layers&profiles=" + profiles);
+        if (reply.status() != 200) {
+            return Completion.readFailed(reply);
+        }
+        Map<String, Json> values = new LinkedHashMap<>();
+        for (Json layer : reply.member("layers").items()) {
+            String layerPrefix = layer.get("prefix").asText();
+            if (layerPrefix.startsWith(prefix)) {
+                layer.get("entries").members().forEach((name, value) -> values.put(layerPrefix + name, value));
+            }
+        }
+        return Completion.ok(Store.object(values)).with("revision", reply.member("revision"));
     }
 
     @Override

@@ -63,20 +63,27 @@ record EtcdStore(NodeClient node) implements Store {
     }
 
     @Override
-    public Read<Item> get(String key) {
-        return read(call("kv/range", Map.of("key", EtcdMessages.bytes(key))), EtcdStore::first);
+    public Read<Listing> snapshot(String key) {
+        return read(
+                call("kv/range", Map.of("key", EtcdMessages.bytes(key))),
+                answer -> Listing.of(revision(answer), List.of(key), List.of(first(answer))));
     }
 
     @Override
-    public Read<List<Item>> getAll(List<String> keys) {
+    public Read<Listing> snapshot(List<String> keys) {
         List<Json> ranges = keys.stream()
                 .map(key -> Store.object(Map.of("request_range", Store.object(Map.of("key", EtcdMessages.bytes(key))))))
                 .toList();
-        return read(
-                call("kv/txn", Map.of("success", new Json.Array(ranges))),
-                answer -> answer.get("responses").items().stream()
-                        .map(response -> first(response.get("response_range")))
-                        .toList());
+        return read(call("kv/txn", Map.of("success", new Json.Array(ranges))), answer -> {
+            List<Item> items = answer.get("responses").items().stream()
+                    .map(response -> first(response.get("response_range")))
+                    .toList();
+            return Listing.of(revision(answer), keys, items);
+        });
+    }
+
+    private static long revision(Json answer) {
+        return EtcdMessages.number(answer.get("header").get("revision"));
     }
 
     private static Map<String, Json> below(String prefix) {
@@ -92,7 +99,7 @@ record EtcdStore(NodeClient node) implements Store {
             answer.get("kvs").items().stream()
                     .map(EtcdMessages::item)
                     .forEach(item -> items.put(item.get("key").asText(), Store.item(item)));
-            return new Listing(EtcdMessages.number(answer.get("header").get("revision")), items);
+            return new Listing(revision(answer), items);
         });
     }
 

@@ -18,16 +18,18 @@ record ParleyStore(NodeClient node) implements Store {
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
 
     @Override
-    public Read<Item> get(String key) {
+    public Read<Listing> snapshot(String key) {
         Reply reply = node.send("GET", NodeClient.key(key));
-        return new Read<>(
+        Optional<Item> item =
                 switch (reply.status()) {
                     case 200 ->
                         Optional.of(new Item(
                                 Store.value(reply.text()), number(reply, "etag"), number(reply, "parley-version")));
                     case 404 -> Optional.of(Item.MISSING);
                     default -> Optional.empty();
-                },
+                };
+        return new Read<>(
+                item.map(found -> Listing.of(number(reply, "parley-revision"), List.of(key), List.of(found))),
                 reply.describe());
     }
 
@@ -40,16 +42,18 @@ record ParleyStore(NodeClient node) implements Store {
     }
 
     @Override
-    public Read<List<Item>> getAll(List<String> keys) {
+    public Read<Listing> snapshot(List<String> keys) {
         List<Json> gets = keys.stream()
                 .map(key -> Store.object(Map.of("get", Store.object(Map.of("key", Json.of(key))))))
                 .toList();
         Reply reply = txn(Store.object(Map.of("success", new Json.Array(gets))));
-        return new Read<>(
-                Optional.of(reply).filter(Reply::success).map(answer -> answer.member("results").items().stream()
-                        .map(result -> Store.item(result.get("get").get("item")))
-                        .toList()),
-                reply.describe());
+        if (!reply.success()) {
+            return new Read<>(Optional.empty(), reply.describe());
+        }
+        List<Item> items = reply.member("results").items().stream()
+                .map(result -> Store.item(result.get("get").get("item")))
+                .toList();
+        return new Read<>(Optional.of(Listing.of(reply.member("revision").asLong(-1), keys, items)), reply.describe());
     }
 
     @Override

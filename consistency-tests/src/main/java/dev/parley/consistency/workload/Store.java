@@ -7,6 +7,7 @@ import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,23 @@ interface Store {
     }
 
     /** Items by key, and the revision they were read at. */
-    record Listing(long revision, Map<String, Item> items) {}
+    record Listing(long revision, Map<String, Item> items) {
+
+        /** @param items one for each key, in the same order; missing ones are left out of the listing */
+        static Listing of(long revision, List<String> keys, List<Item> items) {
+            Map<String, Item> found = new LinkedHashMap<>();
+            for (int i = 0; i < keys.size(); i++) {
+                if (!items.get(i).equals(Item.MISSING)) {
+                    found.put(keys.get(i), items.get(i));
+                }
+            }
+            return new Listing(revision, found);
+        }
+
+        Item item(String key) {
+            return items.getOrDefault(key, Item.MISSING);
+        }
+    }
 
     /**
      * The result of a read; none when the reply contains none.
@@ -42,6 +59,10 @@ interface Store {
      * @param reply a few words about it for the history
      */
     record Read<T>(Optional<T> result, String reply) {
+
+        <U> Read<U> map(Function<T, U> function) {
+            return new Read<>(result.map(function), reply);
+        }
 
         /** Returns the completion that the function makes of the result; a failed one when there is none. */
         Completion then(Json argument, Function<T, Completion> function) {
@@ -85,10 +106,19 @@ interface Store {
 
     // -- keys -----------------------------------------------------------------------------------------------------
 
-    Read<Item> get(String key);
+    /** Reads one key, with the revision of the store that the response names. */
+    Read<Listing> snapshot(String key);
 
     /** Reads several keys at one revision, by one transaction. */
-    Read<List<Item>> getAll(List<String> keys);
+    Read<Listing> snapshot(List<String> keys);
+
+    default Read<Item> get(String key) {
+        return snapshot(key).map(listing -> listing.item(key));
+    }
+
+    default Read<List<Item>> getAll(List<String> keys) {
+        return snapshot(keys).map(listing -> keys.stream().map(listing::item).toList());
+    }
 
     /** Reads all items below a prefix at one revision. */
     Read<Listing> list(String prefix);

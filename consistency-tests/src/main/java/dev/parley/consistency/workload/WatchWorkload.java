@@ -16,10 +16,12 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * Watchers of one prefix, while other clients write below it. A watcher reads a stream for about a second, disconnects at any event, and continues after the
  * last revision it saw at the node of another client, in both ways that the API has. At the end every node is asked for the whole stream.
+ * Clients also read one key, two keys in a transaction, or the whole prefix, and record the revision that the response names.
  */
 final class WatchWorkload implements Workload {
     private static final int KEYS = 12;
@@ -49,18 +51,35 @@ final class WatchWorkload implements Workload {
             return watch(watcher.get(), random.nextBoolean(), random.nextInt(3) == 0);
         }
         String key = prefix + random.nextInt(KEYS);
+        String other = prefix + "x" + random.nextInt(KEYS);
         Json value = Json.of(values.incrementAndGet());
-        return switch (random.nextInt(6)) {
+        return switch (random.nextInt(9)) {
             case 0 ->
                 new Call("delete", key, Json.NULL, node -> Store.of(node)
                         .delete(key)
                         .completion(Json.NULL));
-            case 1 -> transact(key, prefix + "x" + random.nextInt(KEYS), value);
+            case 1 -> transact(key, other, value);
+            case 2 -> read("get", List.of(key), store -> store.snapshot(key));
+            case 3 -> read("get-all", List.of(key, other), store -> store.snapshot(List.of(key, other)));
+            case 4 -> read("list", List.of(), store -> store.list(prefix));
             default ->
                 new Call("write", key, value, node -> Store.of(node)
                         .put(key, value)
                         .numbered(value));
         };
+    }
+
+    private static Call read(String f, List<String> keys, Function<Store, Store.Read<Store.Listing>> request) {
+        Json argument = new Json.Array(keys.stream().map(Json::of).toList());
+        return new Call(f, "", argument, node -> request.apply(Store.of(node)).then(argument, WatchWorkload::completion));
+    }
+
+    /** Values are recorded as text, as events have them. */
+    private static Completion completion(Store.Listing listing) {
+        Map<String, Json> items = new LinkedHashMap<>();
+        listing.items().forEach((key, item) -> items.put(
+                key, Store.object(Map.of("value", Json.of(item.value().text()), "mod_revision", Json.of(item.revision())))));
+        return Completion.ok(Store.object(items)).with("revision", Json.of(listing.revision()));
     }
 
     /** Writes two keys in one revision. */

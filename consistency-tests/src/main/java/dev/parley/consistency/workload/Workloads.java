@@ -86,11 +86,11 @@ public final class Workloads {
         add("ledger", "entries of ledgers have no gaps, never change, and can be proven", LedgerWorkload::new);
         add(
                 "watch",
-                "watchers that change nodes get every event once and in order",
+                "watchers get every event once and in order, and reads match their revision",
                 Reach.TOGETHER,
                 WatchWorkload::new);
         add("chat", "all nodes show every message once and in the same order", ChatWorkload::new);
-        add("config", "changes need a majority, and all nodes show them in one order", ConfigWorkload::new);
+        add("config", "changes need a majority, and all nodes show them whole and in one order", ConfigWorkload::new);
         add("rollout", "clients see what the stages of roll-outs give them, and reject it", RolloutWorkload::new);
         ENTRIES.put(
                 "backup",

@@ -40,6 +40,7 @@ class ConfigRunTest {
         "LATE_VOTES, refused-and-committed",
         "HALF_THE_VOTES, no-majority",
         "HALF_RELEASES, missing",
+        "TORN_LAYERS, wrong-layers",
         "LOST, missing",
         "STALE, out-of-order",
         "WRONG_REVISION, wrong-value",

@@ -87,6 +87,7 @@ class RunTest {
         "watch, WATCH_GAPS, reliable|never-shown|resumable|stuck",
         "watch, WATCH_TWICE, unique|ordered|bookmarkable|resumable|reliable",
         "watch, LOST_WRITES, never-shown",
+        "watch, STALE_READS, wrong-snapshot",
         "singleton, FORMER_INSTANCES, two-instances",
         "singleton, STALE_READS, former-instance",
         "convergence, DIVERGED, diverged"
@@ -109,6 +110,7 @@ class RunTest {
     @CsvSource({
         "versioned-register, STALE_READS, out-of-order",
         "list-append, NO_CONDITIONS, G.*|incompatible-order|lost-update",
+        "watch, STALE_READS, wrong-snapshot",
         "watch, WATCH_GAPS, reliable|never-shown|resumable|stuck"
     })
     void aStoreThatIsBrokenForClientsOfEtcdIsInvalid(String workload, Bug bug, String kind)

@@ -28,6 +28,8 @@ final class StubConfig implements AutoCloseable {
         HALF_THE_VOTES,
         /** Of some releases only the first half is done. */
         HALF_RELEASES,
+        /** A read of layers takes the base layer from the revision before. */
+        TORN_LAYERS,
         /** Some changes are acknowledged and not done. */
         LOST,
         /** The last node answers reads from an old state. */
@@ -82,6 +84,8 @@ final class StubConfig implements AutoCloseable {
             answer(exchange, 200, "{\"voters\":[\"n1\",\"n2\"],\"votes\":{\"n1\":{\"vote\":\"ack\"}" + other + "}}");
         } else if (path.equals("/v1/config-releases")) {
             change(exchange, changes(body));
+        } else if (path.startsWith("/v1/config-apps/")) {
+            answer(exchange, 200, layers(path.substring("/v1/config-apps/".length())));
         } else if (!path.startsWith("/v1/config/")) {
             answer(exchange, 200, "{\"revision\":0,\"count\":0,\"more\":false,\"items\":[]}");
         } else if (exchange.getRequestMethod().equals("GET")) {
@@ -111,6 +115,28 @@ final class StubConfig implements AutoCloseable {
             exchange.getResponseHeaders().add("Parley-Revision", Integer.toString(said));
         }
         answer(exchange, value.isNull() ? 404 : 200, value.text());
+    }
+
+    /** Begins with a layer that all applications share, as on a cluster that has other users. */
+    private synchronized String layers(String application) {
+        int newest = states.size() - 1;
+        List<Json> layers = new ArrayList<>();
+        layers.add(layer("application/_base/", Map.of("application/_base/log/level", Json.of("info"))));
+        for (String profile : List.of("_base", "prod", "eu")) {
+            int at = bug == Bug.TORN_LAYERS && profile.equals("_base") ? Math.max(0, newest - 1) : newest;
+            layers.add(layer(application + "/" + profile + "/", states.get(at)));
+        }
+        return new Json.Obj(Map.of("revision", Json.of(newest), "layers", new Json.Array(layers))).text();
+    }
+
+    private static Json layer(String prefix, Map<String, Json> state) {
+        Map<String, Json> entries = new HashMap<>();
+        state.forEach((path, value) -> {
+            if (path.startsWith(prefix)) {
+                entries.put(path.substring(prefix.length()), value);
+            }
+        });
+        return new Json.Obj(Map.of("prefix", Json.of(prefix), "entries", new Json.Obj(entries)));
     }
 
     private void change(HttpExchange exchange, Map<String, Json> values) throws IOException {

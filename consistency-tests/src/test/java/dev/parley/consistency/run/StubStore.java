@@ -235,7 +235,11 @@ public final class StubStore implements AutoCloseable {
     }
 
     private void get(HttpExchange exchange, String key, boolean lastNode) throws IOException {
-        Item item = visible(lastNode).get(key);
+        Item item;
+        synchronized (this) {
+            item = visible(lastNode).get(key);
+            exchange.getResponseHeaders().add("Parley-Revision", Long.toString(revision));
+        }
         if (item == null) {
             answer(exchange, 404, "{}");
             return;
