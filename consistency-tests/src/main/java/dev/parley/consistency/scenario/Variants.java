@@ -77,11 +77,16 @@ public final class Variants {
             variant(
                     "watch-gap",
                     "a new watcher misses the newest event",
-                    listed("watched", "watch", SHORT, 8, 600, Setups::oneNode)),
+                    listed("watched", "watch", SHORT, 8, 900, Setups::oneNode)),
             variant(
                     "etcd-watch-gap",
                     "a watch by etcd's API misses the revision it begins with",
-                    listed("watched-by-etcd", "watch", Duration.ofSeconds(8), 8, 600, Setups::oneNode)
+                    listed("watched-by-etcd", "watch", Duration.ofSeconds(8), 8, 900, Setups::oneNode)
+                            .by(List.of(Api.ETCD))),
+            quick(
+                    "live-cells",
+                    "a read by etcd's API names a later revision than it shows",
+                    listed("listed-by-etcd", "watch", Duration.ofSeconds(8), 24, 3_000, Setups::oneNode)
                             .by(List.of(Api.ETCD))),
             variant(
                     "processes-without-fencing",

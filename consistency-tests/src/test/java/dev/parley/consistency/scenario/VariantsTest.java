@@ -48,7 +48,7 @@ class VariantsTest {
     }
 
     @Test
-    void ciRunsThree() {
-        assertEquals(3, Variants.all().stream().filter(Variant::quick).count());
+    void ciRunsFour() {
+        assertEquals(4, Variants.all().stream().filter(Variant::quick).count());
     }
 }
