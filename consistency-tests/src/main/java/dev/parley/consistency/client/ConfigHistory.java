@@ -17,18 +17,21 @@ public final class ConfigHistory {
 
     /** Returns the newest revision of the state; nothing when the node does not answer. */
     public static Optional<Long> newest(NodeClient node, String prefix) {
-        Reply reply = node.send("GET", path(prefix) + "&before=1");
-        return reply.status() == 200 ? Optional.of(reply.member("revision").asLong(0)) : Optional.empty();
+        return beforeFirstRevision(node, prefix)
+                .flatMap(reply -> reply.header("parley-revision"))
+                .map(Long::parseLong);
     }
 
-    /**
-     * Returns the revision up to which the history was compacted, 0 for none; nothing when the node does not answer. Pages end there without saying so.
-     */
+    /** Returns the revision up to which the history may be incomplete, 0 for none; nothing when the node does not answer. */
     public static Optional<Long> compacted(NodeClient node, String prefix) {
-        Reply reply = node.send("GET", path(prefix) + "&before=1");
-        return reply.status() == 200
-                ? Optional.of(reply.member("compacted_revision").asLong(0))
-                : Optional.empty();
+        return beforeFirstRevision(node, prefix)
+                .map(reply -> reply.member("compacted_revision").asLong(0));
+    }
+
+    /** The node answers with an empty page if the history is complete, and otherwise with 410 and the revision where it begins. */
+    private static Optional<Reply> beforeFirstRevision(NodeClient node, String prefix) {
+        return Optional.of(node.send("GET", path(prefix) + "&before=1"))
+                .filter(reply -> reply.status() == 200 || reply.status() == 410);
     }
 
     private static String path(String prefix) {

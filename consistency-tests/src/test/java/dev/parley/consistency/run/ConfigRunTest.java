@@ -7,11 +7,11 @@ import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.run.StubConfig.Bug;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whole runs of the workload {@code config} against a stub: the honest one must pass, each broken one must be found invalid. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -26,9 +26,10 @@ class ConfigRunTest {
         }
     }
 
-    @Test
-    void anHonestConfigurationIsValid() throws InterruptedException {
-        RunOutcome outcome = run(Bug.NONE);
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "COMPACTED"})
+    void anHonestConfigurationIsValid(Bug harmless) throws InterruptedException {
+        RunOutcome outcome = run(harmless);
         assertEquals(Validity.VALID, outcome.verdict().answer(), () -> outcome.verdict()
                 .findings()
                 .toString());

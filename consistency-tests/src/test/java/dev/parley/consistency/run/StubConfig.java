@@ -22,6 +22,8 @@ import java.util.concurrent.Executors;
 final class StubConfig implements AutoCloseable {
     enum Bug {
         NONE,
+        /** No bug: the beginning of the history is gone. */
+        COMPACTED,
         /** Some changes are committed although they were refused. */
         LATE_VOTES,
         /** One ack of two voters is enough. */
@@ -41,6 +43,7 @@ final class StubConfig implements AutoCloseable {
     }
 
     private static final int SOMETIMES = 15;
+    private static final int COMPACTED_REVISION = 50;
 
     private final Bug bug;
     private final List<HttpServer> servers = new ArrayList<>();
@@ -77,7 +80,9 @@ final class StubConfig implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         String name = path.replace("/v1/config/", "");
-        if (path.startsWith("/v1/config-history")) {
+        if (bug == Bug.COMPACTED && exchange.getRequestURI().toString().endsWith("&before=1")) {
+            answer(exchange, 410, "{\"compacted_revision\":" + COMPACTED_REVISION + "}");
+        } else if (path.startsWith("/v1/config-history")) {
             answer(exchange, 200, history(lastNode));
         } else if (path.startsWith("/v1/config-proposals/")) {
             String other = bug == Bug.HALF_THE_VOTES ? "" : ",\"n2\":{\"vote\":\"ack\"}";
@@ -178,6 +183,9 @@ final class StubConfig implements AutoCloseable {
 
     private synchronized String history(boolean lastNode) {
         List<Json> shown = new ArrayList<>(history);
+        if (bug == Bug.COMPACTED) {
+            shown.removeIf(entry -> entry.get("revision").asLong(0) < COMPACTED_REVISION);
+        }
         if (bug == Bug.OTHER_ORDER && lastNode && shown.size() > SOMETIMES) {
             Collections.swap(shown, SOMETIMES - 1, SOMETIMES);
         }
