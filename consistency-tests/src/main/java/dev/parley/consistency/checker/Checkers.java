@@ -57,7 +57,10 @@ public final class Checkers {
                 "counter",
                 "add, read; every read is within bounds",
                 initial -> new CounterChecker(wholeNumber("counter", initial).orElse(0L)));
-        add("watch", "write, delete, watch, log, get, get-all, list; every event arrives once and in order, and reads agree", WatchChecker::new);
+        add(
+                "watch",
+                "write, delete, watch, log, get, get-all, list; every event arrives once and in order, and reads agree",
+                WatchChecker::new);
         add("unique-ids", "generate; no id is generated twice", UniqueIdsChecker::new);
         add(
                 "list-append",

@@ -57,6 +57,12 @@ final class RolloutChecker implements Checker {
         /** When each value that a stage gave was settled: taken back, or given to everybody. By path and revision of the stage. */
         private final Map<String, Map<Long, Long>> given = new HashMap<>();
 
+        /**
+         * After a compaction, the revision of the first put or delete of each path. What the zones saw before it is unknown, because the
+         * stable value and earlier stages may be missing from the history.
+         */
+        private final Map<String, Long> firstKnown = new HashMap<>();
+
         private final List<Finding> findings = new ArrayList<>();
         private int takenBack;
 
@@ -101,6 +107,12 @@ final class RolloutChecker implements Checker {
             List<Long> stages = new ArrayList<>();
             for (Json entry : entries) {
                 long revision = number(entry, "revision");
+                if (compacted > 0 && !firstKnown.containsKey(path)) {
+                    if (entry.get("type").asText().equals("rollout")) {
+                        continue;
+                    }
+                    firstKnown.put(path, revision);
+                }
                 boolean runs = entry.get("type").asText().equals("rollout")
                         && entry.get("state").asText().equals("running");
                 if (runs) {
@@ -120,6 +132,11 @@ final class RolloutChecker implements Checker {
                     sees(new Place(ZONES.get(zone), path), revision, stages.size() > zone ? next : stable);
                 }
             }
+        }
+
+        /** Whether the history tells what the zones saw of the path just before this revision. */
+        private boolean isKnownBefore(String path, long revision) {
+            return compacted == 0 || revision > firstKnown.getOrDefault(path, Long.MAX_VALUE);
         }
 
         private void sees(Place place, long revision, Json value) {
@@ -163,7 +180,9 @@ final class RolloutChecker implements Checker {
                         "At revision " + revision + ", zone " + place.zone() + " had the value " + value.text() + " at "
                                 + place.path() + ", not " + read.output().text() + ".",
                         read);
-            } else if (!value.isNull() && expected.getKey() != number(read.result(), "tag")) {
+            } else if (!value.isNull()
+                    && isKnownBefore(place.path(), expected.getKey())
+                    && expected.getKey() != number(read.result(), "tag")) {
                 report("wrong-tag", "The value changed at revision " + expected.getKey() + ".", read);
             }
         }
@@ -178,14 +197,16 @@ final class RolloutChecker implements Checker {
             values.forEach((place, changes) -> {
                 if (place.zone().equals(watch.input().asText())) {
                     changes.subMap(from, Math.max(from, next))
-                            .forEach((revision, value) ->
-                                    expected.add(revision + " " + place.path() + " " + value.text()));
+                            .forEach((revision, value) -> addIfKnown(expected, revision, place.path(), value));
                 }
             });
             Set<String> events = new TreeSet<>();
             for (Json event : watch.output().get("events").items()) {
-                events.add(number(watch.output(), "revision") + " "
-                        + event.get("path").asText() + " " + event.get("value").text());
+                addIfKnown(
+                        events,
+                        number(watch.output(), "revision"),
+                        event.get("path").asText(),
+                        event.get("value"));
             }
             if (!events.equals(expected)) {
                 report(
@@ -193,6 +214,12 @@ final class RolloutChecker implements Checker {
                         "From revision " + from + " to " + next + " the changes were " + expected + ", not " + events
                                 + ".",
                         watch);
+            }
+        }
+
+        private void addIfKnown(Set<String> changes, long revision, String path, Json value) {
+            if (isKnownBefore(path, revision)) {
+                changes.add(revision + " " + path + " " + value.text());
             }
         }
 

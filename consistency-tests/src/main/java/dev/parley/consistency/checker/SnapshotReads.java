@@ -90,7 +90,8 @@ final class SnapshotReads {
             if (!matches) {
                 String sentence = "A " + read.f() + " at revision " + revision + " shows " + key + " as "
                         + (shown.isNull() ? "missing" : shown.text()) + ", but the key was "
-                        + latest.map(SnapshotReads::describe).orElse("not written in revisions " + span.first() + " to " + revision)
+                        + latest.map(SnapshotReads::describe)
+                                .orElse("not written in revisions " + span.first() + " to " + revision)
                         + ".";
                 return Optional.of(new Finding("wrong-snapshot", key, sentence, read.line()));
             }

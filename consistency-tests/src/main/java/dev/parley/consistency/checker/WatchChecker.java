@@ -50,7 +50,8 @@ final class WatchChecker implements Checker {
         }
 
         boolean covers(long revision) {
-            return span().filter(span -> span.first() <= revision && revision <= span.last()).isPresent();
+            return span().filter(span -> span.first() <= revision && revision <= span.last())
+                    .isPresent();
         }
 
         /** The revision from which the watcher goes on in its next session. */

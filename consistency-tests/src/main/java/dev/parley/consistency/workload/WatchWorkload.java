@@ -71,14 +71,18 @@ final class WatchWorkload implements Workload {
 
     private static Call read(String f, List<String> keys, Function<Store, Store.Read<Store.Listing>> request) {
         Json argument = new Json.Array(keys.stream().map(Json::of).toList());
-        return new Call(f, "", argument, node -> request.apply(Store.of(node)).then(argument, WatchWorkload::completion));
+        return new Call(
+                f, "", argument, node -> request.apply(Store.of(node)).then(argument, WatchWorkload::completion));
     }
 
     /** Values are recorded as text, as events have them. */
     private static Completion completion(Store.Listing listing) {
         Map<String, Json> items = new LinkedHashMap<>();
-        listing.items().forEach((key, item) -> items.put(
-                key, Store.object(Map.of("value", Json.of(item.value().text()), "mod_revision", Json.of(item.revision())))));
+        listing.items()
+                .forEach((key, item) -> items.put(
+                        key,
+                        Store.object(Map.of(
+                                "value", Json.of(item.value().text()), "mod_revision", Json.of(item.revision())))));
         return Completion.ok(Store.object(items)).with("revision", Json.of(listing.revision()));
     }
 
