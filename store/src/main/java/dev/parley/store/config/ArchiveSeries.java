@@ -78,7 +78,7 @@ record ArchiveSeries(Kind kind, Key path, long first, long next, long originRevi
         return kind.nameOf(path.bytes());
     }
 
-    /** Returns empty if the item was removed. That can happen at any time, because a view may see cells that are newer than itself. */
+    /** Returns empty if the item was removed. */
     Optional<Bytes> content(MapView view, long ordinal) {
         return view.cell(SystemKeys.configItem(name(), ordinal));
     }
@@ -120,17 +120,11 @@ record ArchiveSeries(Kind kind, Key path, long first, long next, long originRevi
 
     /** The revision from which no item is missing; 0 if none was ever removed. */
     long completeSince(MapView view) {
-        for (long ordinal = first; first > 0 && ordinal < next; ordinal++) {
-            long revision = revisionOf(view, ordinal);
-            if (revision > 0) {
-                return revision;
-            }
-        }
-        return 0;
+        return first == 0 ? 0 : revisionOf(view, first);
     }
 
     ArchiveSeries append(StateMap map, long revision, Bytes content) {
-        map.putCell(SystemKeys.configItem(name(), next), content); // before the head, which concurrent readers go by
+        map.putCell(SystemKeys.configItem(name(), next), content);
         return new ArchiveSeries(kind, path, first, next + 1, next == 0 ? revision : originRevision, revision)
                 .store(map);
     }

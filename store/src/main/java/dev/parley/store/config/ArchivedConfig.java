@@ -66,8 +66,7 @@ public record ArchivedConfig(MapView source, long newest) implements ReadThrough
                 instanceof ConfigHistoryItem.Write write) {
             return Optional.of(write.version());
         }
-        ArchiveSeries current = ArchiveSeries.find(source, series.name()).orElse(series);
-        throw gone(current.completeSince(source));
+        throw gone(series.completeSince(source));
     }
 
     /** @throws VersionGone if the version of a path is no longer kept; other paths may have been visited by then */
