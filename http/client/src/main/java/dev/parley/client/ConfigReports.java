@@ -57,7 +57,7 @@ final class ConfigReports {
             nodes.send(ClientRequest.post("/v1/config-acks", body));
             return true;
         } catch (ParleyException failure) {
-            boolean refused = !failure.type().isEmpty();
+            boolean refused = !failure.type().isEmpty() || failure.isDenied();
             if (refused) {
                 LOG.log(Level.WARNING, "the cluster refused the report on " + scope + ": " + failure.getMessage());
             }

@@ -90,7 +90,13 @@ final class Nodes {
         for (int tries = 1; ; tries++) {
             int asked = turn.get();
             long left = Math.max(deadline - System.nanoTime(), 1);
-            Attempt attempt = attempt(asked, bounded, Math.min(patience.toNanos(), left), BodyHandlers.ofByteArray());
+            Attempt attempt;
+            try {
+                attempt = attempt(asked, bounded, Math.min(patience.toNanos(), left), BodyHandlers.ofByteArray());
+            } catch (ParleyException local) {
+                // A failure within the client, such as an unreadable access file, says nothing about earlier attempts.
+                throw doubt ? new ParleyException(Outcome.UNKNOWN, String.valueOf(local.getMessage())) : local;
+            }
             Next next = attempt.next(request.changes(), doubt);
             if (next instanceof Next.Done done) {
                 return done.reply();

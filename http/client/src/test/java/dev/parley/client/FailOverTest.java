@@ -97,10 +97,30 @@ class FailOverTest {
 
     @Test
     void aWriteWithoutABodyIsInDoubtOnceItsHeadersAreSent() {
-        try (var broken = FakeNode.start(FakeNode.broken())) {
-            Outcome outcome = outcome(() -> client(broken).keys().delete("a"));
-            assertEquals(Outcome.UNKNOWN, outcome);
+        try (var node = FakeNode.start(FakeNode.broken(), FakeNode.problem(403, "forbidden"))) {
+            assertEquals(Outcome.UNKNOWN, outcome(() -> unhurried(node).delete("a")));
         }
+    }
+
+    @Test
+    void anUnreadableAccessFileDoesNotSettleAnEarlierDoubt(@TempDir Path directory) throws IOException {
+        Path access = Files.writeString(directory.resolve("web.access"), "Authorization: Bearer parley_1_a\n");
+        try (var node = FakeNode.start(exchange -> {
+            Files.delete(access);
+            FakeNode.broken().to(exchange);
+        })) {
+            KeyClient keys = ParleyClient.of(
+                            settings(node).withTimeout(Duration.ofSeconds(30)).withAccessFile(access))
+                    .keys();
+            assertEquals(Outcome.UNKNOWN, outcome(() -> keys.put("a", "1")));
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> keys.put("a", "1")));
+        }
+    }
+
+    /** For calls that end with a refusal, so that a slow machine cannot skip a node. */
+    private static KeyClient unhurried(FakeNode... nodes) {
+        return ParleyClient.of(settings(nodes).withTimeout(Duration.ofSeconds(30)))
+                .keys();
     }
 
     private static KeyClient keysAt(String scheme, ServerSocket server) {
@@ -118,9 +138,10 @@ class FailOverTest {
         try (var broken = FakeNode.start(FakeNode.broken());
                 var decided = FakeNode.start(FakeNode.problem(409, "fenced"));
                 var front = FakeNode.start(FakeNode.problem(403, "forbidden"))) {
-            assertEquals(Outcome.NOT_APPLIED, outcomeOfPut(front));
-            assertEquals(Outcome.UNKNOWN, outcomeOfPut(broken, front));
-            assertEquals(Outcome.NOT_APPLIED, outcomeOfPut(broken, decided));
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> unhurried(front).put("a", "1")));
+            assertEquals(Outcome.UNKNOWN, outcome(() -> unhurried(broken, front).put("a", "1")));
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> unhurried(broken, decided)
+                    .put("a", "1")));
         }
     }
 
