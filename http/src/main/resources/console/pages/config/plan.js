@@ -5,7 +5,7 @@ import { sameJson, toJson } from '../../lib/json.js';
 import { ask, badge } from '../../lib/parts.js';
 import { longTable, valueCell } from './cells.js';
 import { dryRun, releaseForm } from './release.js';
-import { holdsSecret } from './sealed.js';
+import { holdsPlaceholder, holdsSecret } from './sealed.js';
 
 const MESSAGES_SHOWN = 10;
 /** As for `parley config apply`. */
@@ -45,6 +45,12 @@ function explained(problem) {
   return problem;
 }
 
+function secretWarning({ path, before = null, after }) {
+  if (after === undefined) return null;
+  if (holdsPlaceholder(after)) return `${path} would get the text "(sealed)", not a secret. Set it with parley config set --secret.`;
+  return holdsSecret(before) && !holdsSecret(after) ? `${path} is sealed now. Its new value is not, and will be readable in the history.` : null;
+}
+
 function messageList(messages) {
   return h('ul', messages.slice(0, MESSAGES_SHOWN).map((message) => h('li', message)),
     messages.length > MESSAGES_SHOWN && h('li', h('details', h('summary', `${number(messages.length - MESSAGES_SHOWN)} more`), h('ul', messages.slice(MESSAGES_SHOWN).map((message) => h('li', message))))));
@@ -65,8 +71,7 @@ function refusal(problem) {
  */
 export function review({ title, changes, prefixes, revision, option = null, warnings = [] }) {
   const unchanged = { prefixes, since: revision };
-  const unsealed = changes.filter(({ before, after }) => before !== undefined && after !== undefined && holdsSecret(before) && !holdsSecret(after));
-  const cautions = [...unsealed.map(({ path }) => `${path} is sealed now. Its new value is not, and will be readable in the history.`), ...warnings];
+  const cautions = [...changes.map(secretWarning).filter(Boolean), ...warnings];
   const form = releaseForm({ silent: SILENT_DEFAULT });
   const plan = h('div.plan');
   const tick = h('input', { type: 'checkbox', onchange: show });

@@ -19,6 +19,9 @@ function isSealedToken(token) {
 
 export const holdsSecret = (value) => (toJson(value).match(STRING) ?? []).some(isSealedToken);
 
+/** Whether a placeholder is left in the value as ordinary text, as happens when the YAML of another layer is pasted. */
+export const holdsPlaceholder = (value) => /"\(sealed(?: \d+)?\)"/.test(toJson(value));
+
 /** For display only: all secrets in the JSON text get the same placeholder. */
 export const withoutSecrets = (json) => json.replace(STRING, (token) => (isSealedToken(token) ? '"(sealed)"' : token));
 

@@ -45,6 +45,9 @@ function syntaxTrees(text, lineCounter) {
   }
 }
 
+/** Whether the last quote of a quoted scalar closes it, rather than being part of an escape. */
+const isClosed = (quoted) => quoted.slice(1).replace(quoted.startsWith('"') ? /\\./gs : /''/g, 'x').endsWith(quoted[0]);
+
 /** Turns the syntax trees of one file into values. */
 class TreeReader {
   #aliases = 0;
@@ -70,10 +73,9 @@ class TreeReader {
     const anchors = new Map();
     visit(document, {
       Node: (_, node, ancestors) => {
+        node.range ??= ancestors.at(-1).range; // the library gives none to the mapping in [a: b]
         if (ancestors.length > 2 * DEPTH_MAX + 1) throw new FileFault(this.#line(node), TOO_DEEP);
-        if (node.tag && !(node.tag === STRING_TAG && isScalar(node))) throw unsupported(this.#line(node), `the tag ${node.tag.replace('tag:yaml.org,2002:', '!!')}`);
-        if (node.anchor && !/^[\w-]+$/.test(node.anchor)) throw unsupported(this.#line(node), `the anchor &${node.anchor}`);
-        if (node.type === 'PLAIN' && /^[?:]/.test(node.source) && ancestors.some(({ flow }) => flow)) throw unsupported(this.#line(node), `an unquoted ${node.source} within brackets`);
+        this.#checkSyntax(node, ancestors.some(({ flow }) => flow));
         if (node.anchor) anchors.set(node.anchor, node);
         if (!isAlias(node)) return;
         const target = anchors.get(node.source);
@@ -83,6 +85,20 @@ class TreeReader {
         this.#targets.set(node, target);
       },
     });
+  }
+
+  /** Refuses what SnakeYAML reads differently, and two mistakes that the library overlooks. */
+  #checkSyntax(node, inBrackets) {
+    const line = this.#line(node);
+    const [start, end] = node.range;
+    const written = isScalar(node) ? this.text.slice(start, end) : '';
+    if (node.tag && !(node.tag === STRING_TAG && isScalar(node))) throw unsupported(line, `the tag ${node.tag.replace('tag:yaml.org,2002:', '!!')}`);
+    if (node.anchor && !/^[\w-]+$/.test(node.anchor)) throw unsupported(line, `the anchor &${node.anchor}`);
+    if (node.type === 'PLAIN' && inBrackets && /^:|:$|\?/.test(written)) throw unsupported(line, `an unquoted ${written} within brackets`);
+    if (node.type?.startsWith('BLOCK') && /^[|>][-+]?\d/.test(written)) throw unsupported(line, 'text blocks with an indentation indicator');
+    if (node.type === 'QUOTE_DOUBLE' && /\\\n[ \t]*\n/.test(written)) throw unsupported(line, 'an empty line after an escaped line break');
+    if (node.type?.startsWith('QUOTE') && !isClosed(written)) throw new FileFault(line, 'The closing quote is missing');
+    if (isSeq(node) && !node.flow && /\S:[ \t]+$/.test(this.text.slice(this.text.lastIndexOf('\n', start) + 1, start))) throw new FileFault(line, 'A list cannot start on the line of its key; quote a dash that is meant as text');
   }
 
   #resolved(node) { return this.#targets.get(node) ?? node; }
