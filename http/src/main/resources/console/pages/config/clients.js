@@ -22,7 +22,7 @@ export function clients(path, signal, revision) {
       first.revision < revision() && '. The value has changed since.')));
     refill(node, all.items.length ? table('Clients', [
       { name: 'Client', kind: 'mono', cell: (one) => one.client },
-      { name: 'Says', cell: (one) => badge(one.status === 'applied' ? 'applied' : 'refused', one.status === 'applied' ? 'good' : 'bad') },
+      { name: 'Status', cell: (one) => badge(one.status === 'applied' ? 'applied' : 'refused', one.status === 'applied' ? 'good' : 'bad') },
       { name: 'Revision', kind: 'number', cell: (one) => one.revision },
       { name: 'Reason', cell: (one) => one.reason },
       { name: 'When', cell: (one) => h('time', { datetime: one.at, title: moment(one.at) }, ago(one.at)) },

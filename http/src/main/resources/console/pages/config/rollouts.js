@@ -62,7 +62,7 @@ export function rollouts({ place, actions, params, signal, go }) {
     refill(shown.progress, progress(rollout));
     refill(shown.clients, rollout.reports.length > 0 && table('Clients', [
       { name: 'Client', kind: 'mono', cell: (report) => report.client },
-      { name: 'Says', cell: (report) => badge(report.status, { applied: 'good', rejected: 'bad' }[report.status]) },
+      { name: 'Status', cell: (report) => badge(report.status, { applied: 'good', rejected: 'bad' }[report.status]) },
       { name: 'Reads it since revision', kind: 'number', cell: (report) => report.since },
     ], rollout.reports));
   }

@@ -176,7 +176,9 @@ final class ConsoleUploadBrowserTest {
                 spring.config.activate.on-profile=eu
                 db.pool=30
                 """),
-            file("orders.json", "{\"db\": {\"pool\": 1.50, \"a/b\": [1, {\"c\": null}]}, \"__proto__\": {\"2\": \"x\"}}"),
+            file(
+                    "orders.json",
+                    "{\"db\": {\"pool\": 1.50, \"a/b\": [1, {\"c\": null}]}, \"__proto__\": {\"2\": \"x\"}}"),
             file("orders.yml", "\uFEFFa: é\r\nb: |\r\n  c\r\n"),
             new ConfigFile("orders.yml", "a: é€".getBytes(UTF_16)),
             new ConfigFile("orders.json", "{\"a\": \"é\"}".getBytes(UTF_16LE)),
@@ -184,9 +186,9 @@ final class ConsoleUploadBrowserTest {
 
     /** What mutations insert: the characters and words that mean something in one of the formats. */
     private static final List<String> FRAGMENTS = List.of(
-            " ", "  ", "\n", "\n ", "\n  ", "\r", "\t", ":", ": ", "-", "- ", "? ", "?", ",", "[", "]", "{", "}", "#", " #",
-            "&", "*", "!", "|", ">", "+", "'", "\"", "\\", "=", "%", "@", "~", "/", ".", "_", "0", "1", "e", "no", "<<",
-            "---", "\u0085", "\u00a0", "\u2028", "😀");
+            " ", "  ", "\n", "\n ", "\n  ", "\r", "\t", ":", ": ", "-", "- ", "? ", "?", ",", "[", "]", "{", "}", "#",
+            " #", "&", "*", "!", "|", ">", "+", "'", "\"", "\\", "=", "%", "@", "~", "/", ".", "_", "0", "1", "e", "no",
+            "<<", "---", "\u0085", "\u00a0", "\u2028", "😀");
 
     private static TestServer server;
     private static Chromium chromium;
@@ -281,8 +283,9 @@ final class ConsoleUploadBrowserTest {
                 accepted.add(results.get(i));
                 Map<String, String> actual = entries(results.get(i));
                 if (!expected.get().equals(actual)) {
-                    misread.add(Endpoint.JSON.valueToTree(new String(files.get(i).content(), UTF_8)) + "\n  "
-                            + Maps.difference(expected.get(), actual));
+                    misread.add(
+                            Endpoint.JSON.valueToTree(new String(files.get(i).content(), UTF_8)) + "\n  "
+                                    + Maps.difference(expected.get(), actual));
                 }
             }
         }
@@ -303,7 +306,10 @@ final class ConsoleUploadBrowserTest {
                 new Case("{\"hosts[0]\":\"a\",\"hosts[1]\":\"b\"}", "a.properties", "hosts[0]=c"),
                 new Case("{\"hosts[0]\":\"a\",\"hosts[1]\":\"b\"}", "a.yml", "hosts: [c]"),
                 new Case("{\"db\":{},\"log/level\":1}", "a.yml", "db: {pool: 1}\nlog: {}"),
-                new Case("{\"a\":1.1,\"b\":1e3,\"c\":[{\"x\":1,\"y\":2}]}", "a.yml", "a: 1.10\nb: 1.0E+3\nc: [{y: 2, x: 1}]"));
+                new Case(
+                        "{\"a\":1.1,\"b\":1e3,\"c\":[{\"x\":1,\"y\":2}]}",
+                        "a.yml",
+                        "a: 1.10\nb: 1.0E+3\nc: [{y: 2, x: 1}]"));
         int layers = 0;
         for (Case each : cases) {
             for (boolean prune : List.of(false, true)) {
@@ -347,7 +353,10 @@ final class ConsoleUploadBrowserTest {
         int kind = random.nextInt(openings.size());
         StringBuilder text = new StringBuilder("a: ").append(openings.get(kind));
         for (int parts = random.nextInt(8); parts >= 0; parts--) {
-            text.append(random.nextInt(4) == 0 ? "x" : FRAGMENTS.get(random.nextInt(random.nextBoolean() ? 7 : FRAGMENTS.size())));
+            text.append(
+                    random.nextInt(4) == 0
+                            ? "x"
+                            : FRAGMENTS.get(random.nextInt(random.nextBoolean() ? 7 : FRAGMENTS.size())));
         }
         return file(random.nextInt(8) == 0 ? "a.properties" : "a.yml", text + closings.get(kind));
     }
@@ -375,9 +384,8 @@ final class ConsoleUploadBrowserTest {
 
     private static Map<String, String> entries(String json) {
         JsonNode object = Endpoint.readJson(json.getBytes(UTF_8));
-        return object.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().toString()));
+        return object.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
+                .toString()));
     }
 
     private static void store(String prefix, String json) {
