@@ -6,9 +6,11 @@ import dev.parley.http.node.config.TextFile;
 import dev.parley.store.data.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The file extensions that Parley reads. Within a layer, a later constant overrides an earlier one, which for YAML and properties is the order of Spring. */
@@ -23,9 +25,16 @@ public enum FileFormat {
     /** As large as the largest export. */
     public static final int BYTES_MAX = 8 << 20;
 
+    /** Bounds the memory that a parser needs for a file of many tiny lines or values. */
+    static final int ITEMS_MAX = 250_000;
+
+    static final String TOO_MANY = "the file has more than " + ITEMS_MAX + " lines, or keys and values";
     static final int DEPTH_MAX = 100;
     static final String TOO_DEEP = "values are nested more than " + DEPTH_MAX + " levels deep";
     static final String NO_MAPPING = "the top level must be a mapping of keys to values";
+
+    /** In the indentation or beside a separator, where text copied from a web page has it. */
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("^ *+\u00a0|[:=]\u00a0|\u00a0=");
 
     public static Optional<FileFormat> of(String fileName) {
         String name = fileName.toLowerCase(Locale.ROOT);
@@ -60,6 +69,7 @@ public enum FileFormat {
         String text = this == PROPERTIES && isLatin1(content)
                 ? new String(content, StandardCharsets.ISO_8859_1)
                 : TextFile.decode(diagnostics.file(), content);
+        checkLines(text, diagnostics);
         return switch (this) {
             case TOML -> List.of(TomlFile.parse(text, diagnostics));
             case JSON -> JsonFile.parse(text, diagnostics);
@@ -67,6 +77,18 @@ public enum FileFormat {
             case PROPERTIES -> PropertiesFile.parse(text, diagnostics);
             case ENV -> List.of(EnvFile.parse(text, diagnostics));
         };
+    }
+
+    private static void checkLines(String text, Diagnostics diagnostics) {
+        Iterator<String> lines = text.lines().iterator();
+        for (int number = 1; lines.hasNext(); number++) {
+            if (number > ITEMS_MAX) {
+                throw diagnostics.error(number, TOO_MANY);
+            }
+            if (NO_BREAK_SPACE.matcher(lines.next()).find()) {
+                diagnostics.warn(number, "a no-break space (U+00A0) is read as text, not as a space");
+            }
+        }
     }
 
     /** A file that announces a Unicode encoding must be valid in that encoding. */

@@ -19,6 +19,7 @@ import java.util.List;
 final class JsonFile {
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
             .maxNestingDepth(FileFormat.DEPTH_MAX)
+            .maxTokenCount(FileFormat.ITEMS_MAX)
             .build();
 
     private static final ObjectMapper JSON = ExactNumbers.mapper(
@@ -63,6 +64,9 @@ final class JsonFile {
         String message = malformed.getOriginalMessage();
         if (malformed instanceof StreamConstraintsException && message.contains("nesting depth")) {
             return FileFormat.TOO_DEEP;
+        }
+        if (malformed instanceof StreamConstraintsException && message.startsWith("Token count")) {
+            return FileFormat.TOO_MANY;
         }
         if (message.startsWith("Unrecognized token")) {
             return "expected a JSON value; text needs double quotes";

@@ -17,9 +17,13 @@ import java.util.regex.Pattern;
 final class PropertiesFile {
     private static final Pattern SEPARATOR = Pattern.compile("[#!]---[ \t\f]*");
 
+    /** Charged for each element of a list besides its key, so that fewer than {@link FileFormat#ITEMS_MAX} elements fit. */
+    private static final int ELEMENT_CHARS_MIN = FileFormat.BYTES_MAX / FileFormat.ITEMS_MAX;
+
     private final List<String> lines;
     private final Diagnostics diagnostics;
     private final List<ObjectNode> documents = new ArrayList<>(List.of(JsonNodeFactory.instance.objectNode()));
+    private long expandedChars;
 
     private PropertiesFile(String text, Diagnostics diagnostics) {
         this.lines = text.lines().toList();
@@ -91,11 +95,18 @@ final class PropertiesFile {
 
     private void add(String key, String value, int line) {
         if (key.endsWith("[]")) {
-            String[] elements = value.split(",", -1);
+            String[] elements = value.split(",", FileFormat.ITEMS_MAX);
+            expandedChars += (long) elements.length * (key.length() + ELEMENT_CHARS_MIN);
+            if (expandedChars > FileFormat.BYTES_MAX) {
+                throw diagnostics.error(line, "the lists of the file have too many elements");
+            }
             for (int i = 0; i < elements.length; i++) {
                 add(key.substring(0, key.length() - 1) + i + "]", elements[i].stripLeading(), line);
             }
             return;
+        }
+        if (value.length() > 1 && "\"'".indexOf(value.charAt(0)) >= 0 && value.endsWith(value.substring(0, 1))) {
+            diagnostics.warn(line, "the quotes of " + key + " are part of its value, as in Java");
         }
         if (documents.getLast().has(key)) {
             diagnostics.warn(line, key + " is set again; the last value wins");

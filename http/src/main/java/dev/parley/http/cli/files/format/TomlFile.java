@@ -21,6 +21,9 @@ import org.tomlj.TomlValue;
 final class TomlFile {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
+    /** tomlj builds a full syntax tree, which takes hundreds of bytes for each value and cannot be limited while it grows. */
+    private static final int CHARS_MAX = 1 << 20;
+
     /** As code points, in which tomlj counts columns. */
     private final List<int[]> lines;
 
@@ -32,6 +35,9 @@ final class TomlFile {
     }
 
     static ObjectNode parse(String text, Diagnostics diagnostics) {
+        if (text.length() > CHARS_MAX) {
+            throw diagnostics.error("a TOML file can have at most " + CHARS_MAX + " characters");
+        }
         // Multi-line strings must not depend on the line ends of the editor.
         String source = text.replace("\r\n", "\n");
         TomlParseResult parsed =

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.node.config.ConfigException;
+import dev.parley.store.data.Limits;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.CollectionEndEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -33,6 +35,9 @@ import org.yaml.snakeyaml.reader.ReaderException;
  */
 final class YamlFile {
     private static final int ALIASES_MAX = 100;
+
+    /** SnakeYAML needs quadratic time for a long token. This is twice the size of the largest value. */
+    private static final int LINE_CHARS_MAX = 2 * Limits.VALUE_BYTES_MAX;
 
     private final Diagnostics diagnostics;
     private final YamlScalars scalars;
@@ -68,6 +73,11 @@ final class YamlFile {
     }
 
     private List<ObjectNode> documents(String text) {
+        long shortLines =
+                text.lines().takeWhile(line -> line.length() <= LINE_CHARS_MAX).count();
+        if (shortLines < text.lines().count()) {
+            throw diagnostics.error((int) shortLines + 1, "the line has more than " + LINE_CHARS_MAX + " characters");
+        }
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(FileFormat.BYTES_MAX);
         options.setMaxAliasesForCollections(ALIASES_MAX);
@@ -86,11 +96,15 @@ final class YamlFile {
         return documents;
     }
 
-    /** SnakeYAML enforces these limits too, but without naming a line. */
+    /** SnakeYAML limits depth and aliases too, but without naming a line. */
     private void checkLimits(Iterable<Event> events) {
         int depth = 0;
         int aliases = 0;
+        int items = 0;
         for (Event event : events) {
+            if (event instanceof NodeEvent && ++items > FileFormat.ITEMS_MAX) {
+                throw diagnostics.error(line(event.getStartMark()), FileFormat.TOO_MANY);
+            }
             if (event instanceof CollectionStartEvent && ++depth > FileFormat.DEPTH_MAX) {
                 throw diagnostics.error(line(event.getStartMark()), FileFormat.TOO_DEEP);
             } else if (event instanceof CollectionEndEvent) {

@@ -137,6 +137,17 @@ final class FileFormatTest {
     }
 
     @Test
+    void whatLooksLikeSyntaxButIsTextGetsAWarning() {
+        assertEquals("[{\"k\":\"'x'\"}]", parse("a.properties", "k='x'"));
+        assertEquals("[{\"a\":null,\"\u00a0b\":1}]", parse("a.yml", "a:\n\u00a0b: 1"));
+        assertEquals(
+                List.of(
+                        "a.properties, line 1: the quotes of k are part of its value, as in Java",
+                        "a.yml, line 2: a no-break space (U+00A0) is read as text, not as a space"),
+                warnings);
+    }
+
+    @Test
     void onlyPropertiesFallBackToLatin1() {
         assertEquals("[{\"k\":\"ä\"}]", parse("a.properties", "k=ä".getBytes(ISO_8859_1)));
         assertEquals(
@@ -176,6 +187,12 @@ final class FileFormatTest {
                 arguments("a.toml", "a = " + "[".repeat(100_000), "values are nested"),
                 arguments("a.toml", "a.".repeat(100_000) + "a = 1", "values are nested"),
                 arguments("a.properties", "\npath=C:\\users", "a.properties, line 2: \\u must be followed"),
+                arguments("a.yml", "\na: " + "x".repeat(2_000_000), "a.yml, line 2: the line has more than"),
+                arguments("a.yml", "a: [" + "1,".repeat(250_000), "a.yml, line 1: " + FileFormat.TOO_MANY),
+                arguments("a.json", "{\"a\":[" + "1,".repeat(250_000), "a.json, line 1: " + FileFormat.TOO_MANY),
+                arguments("a.env", "\n".repeat(250_001), FileFormat.TOO_MANY),
+                arguments("a.toml", "#".repeat((1 << 20) + 1), "a TOML file can have at most"),
+                arguments("a.properties", "a[]=" + ",".repeat(250_000), "line 1: the lists of the file have too many"),
                 arguments("a.env", "A='1\n'\nB", "a.env, line 3: expected NAME=value"),
                 arguments("a.env", "\nA=\"1\nB=2", "a.env, line 2: the quote \" is never closed"),
                 arguments("a.env", "\nA='it's'", "a.env, line 2: text follows the closing quote"),
