@@ -86,9 +86,12 @@ final class ConfigFeed implements AutoCloseable {
     }
 
     private void follow() {
+        var heap = new HeapTrimmer();
         try {
             while (!(hasAnswer && options.once())) {
-                Thread.sleep(poll());
+                Duration delay = poll();
+                heap.trim();
+                Thread.sleep(delay);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

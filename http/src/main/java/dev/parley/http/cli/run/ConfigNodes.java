@@ -1,5 +1,6 @@
 package dev.parley.http.cli.run;
 
+import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.NodeUrl;
@@ -10,18 +11,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.HttpsURLConnection;
 
 /**
  * The nodes that {@code run} talks to. Other commands begin with the first node for each request; {@code run} stays with a node that
  * serves, because a first node that hangs would otherwise delay every change and every report. Thread-safe.
  */
 final class ConfigNodes {
+    private final Map<String, String> environment;
+
+    /** Without the variables for TLS, whose files {@link Endpoint} would otherwise parse again for each request. */
     private final Terminal terminal;
+
     private final List<NodeUrl> nodes;
     private final AtomicInteger current = new AtomicInteger();
 
+    /** @param nodes from {@link Endpoint#nodes(Terminal)}, which has also loaded the certificates */
     ConfigNodes(Terminal terminal, List<NodeUrl> nodes) {
-        this.terminal = terminal;
+        this.environment = terminal.environment();
+        this.terminal = new Terminal(
+                terminal.in(),
+                terminal.inKind(),
+                terminal.bytesOut(),
+                terminal.out(),
+                terminal.err(),
+                Map.of(AccessFile.VARIABLE, environment.getOrDefault(AccessFile.VARIABLE, "")));
         this.nodes = nodes;
     }
 
@@ -38,7 +52,19 @@ final class ConfigNodes {
             if (isTemporary(failure)) {
                 current.compareAndSet(index, (index + 1) % nodes.size());
             }
+            if (nodes.get(index).uri().getScheme().equalsIgnoreCase("https")) {
+                reloadCertificates();
+            }
             throw failure;
+        }
+    }
+
+    /** {@code run} may outlive its certificate or the nodes' authority, so a failure is a reason to read their files again. */
+    private void reloadCertificates() {
+        try {
+            HttpsURLConnection.setDefaultSSLSocketFactory(Endpoint.trusted(environment).getSocketFactory());
+        } catch (CommandFailure unreadable) {
+            // The files may be halfway through a renewal. The former ones stay in use until the next failure.
         }
     }
 
