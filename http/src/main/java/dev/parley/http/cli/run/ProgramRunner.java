@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProgramRunner implements AutoCloseable {
     private static final Duration READY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(100);
     private static final int SIGNALLED = 128;
 
     private final RunOptions options;
@@ -80,20 +81,22 @@ final class ProgramRunner implements AutoCloseable {
                     case RELOAD -> reload(config);
                     case VERIFY -> options.ready().isPresent() ? awaitReady(config) : pause(options.settle());
                 };
-        if (stopSignal != null) {
-            return Optional.empty();
-        }
         ChildProcess running = program;
         // An exit just after INSTALL or START is noticed by the step that follows.
         if (running == null || !running.hasExited() || step == RunStep.INSTALL || step == RunStep.START) {
-            return Optional.of(result);
-        }
-        if (signalExitCodes.contains(running.exitCode())) {
-            return Optional.empty();
+            return isStopping(result) ? Optional.empty() : Optional.of(result);
         }
         var ended = new ProgramEnded(running.exitCode(), exitReason(running.exitCode(), configuredAt));
+        if (signalExitCodes.contains(running.exitCode()) || isStopping(ended)) {
+            return Optional.empty();
+        }
         stop();
         return Optional.of(ended);
+    }
+
+    /** systemd signals all processes of a service at once, so a child may die of that just before this JVM notices its own signal. */
+    private boolean isStopping(StepResult result) throws InterruptedException {
+        return wakeups.await(() -> stopSignal != null, result.equals(StepResult.SUCCEEDED) ? Duration.ZERO : SIGNAL_DELAY);
     }
 
     private StepResult check(ProgramConfig config) throws InterruptedException {
