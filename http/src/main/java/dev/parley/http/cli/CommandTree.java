@@ -15,7 +15,7 @@ import dev.parley.http.cli.help.CommandHelp;
 import dev.parley.http.cli.help.CompletionCommand;
 import dev.parley.http.cli.output.OutputForm;
 import dev.parley.http.cli.output.PrintingCommand;
-import dev.parley.http.cli.run.RunCommand;
+import dev.parley.http.cli.run.RunProgramCommand;
 import dev.parley.http.node.config.ConfigException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,7 +94,7 @@ final class CommandTree {
         all.put("kv", () -> KvCommands.line(terminal));
         all.put("quota", () -> QuotaCommands.line(terminal));
         all.put("config", () -> ConfigCommands.line(terminal));
-        all.put("run", () -> new RunCommand(terminal));
+        all.put("run", () -> new RunProgramCommand(terminal));
         all.put("lock", () -> new GuardedRunCommand(terminal));
         all.put("status", () -> new StatusCommand(terminal));
         all.put("doctor", () -> new DoctorCommand(terminal));

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -67,17 +66,8 @@ public final class ProcessGroup {
         send(name, leader);
     }
 
-    /** Waits until no process of the group is running, or the timeout has passed. */
-    public void awaitEnd(Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (isRunning()
-                && deadline - System.nanoTime() > 0
-                && !Thread.currentThread().isInterrupted()) {
-            pause();
-        }
-    }
-
-    private boolean isRunning() {
+    /** Whether any process of the group is still running. */
+    public boolean isRunning() {
         return isRunningMember(leader)
                 || ProcessHandle.allProcesses().anyMatch(process -> isRunningMember(process.pid()));
     }

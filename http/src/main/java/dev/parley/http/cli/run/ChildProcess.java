@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The program, or one of its commands, in a process group of its own that cannot outlive {@code run}.
@@ -38,6 +39,8 @@ final class ChildProcess implements AutoCloseable {
               kill -s KILL "${file#/proc/}"
             done
             """;
+
+    private static final Duration STOP_POLL = Duration.ofMillis(20);
 
     private final Process process;
     private final Process watchdog;
@@ -145,7 +148,12 @@ final class ChildProcess implements AutoCloseable {
     /** Signals the whole group, and waits until all of it has ended, since a wrapper may end before the server that it started. */
     void stop(String signal, Duration timeout) {
         group.signal(signal);
-        group.awaitEnd(timeout);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (group.isRunning()
+                && deadline - System.nanoTime() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(STOP_POLL.toNanos());
+        }
     }
 
     /** Kills whatever is left of the child. */

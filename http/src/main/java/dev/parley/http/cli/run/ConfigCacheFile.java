@@ -49,7 +49,7 @@ final class ConfigCacheFile {
 
     void save(ProgramConfig config) {
         try {
-            PrivateFiles.replace(file, config.answer());
+            AtomicFiles.replace(file, config.answer());
         } catch (IOException failure) {
             log.accept("the cache cannot be written: " + FileFailure.sentence(failure));
         }

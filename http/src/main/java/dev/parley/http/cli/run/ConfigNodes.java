@@ -62,7 +62,8 @@ final class ConfigNodes {
     /** {@code run} may outlive its certificate or the nodes' authority, so a failure is a reason to read their files again. */
     private void reloadCertificates() {
         try {
-            HttpsURLConnection.setDefaultSSLSocketFactory(Endpoint.trusted(environment).getSocketFactory());
+            HttpsURLConnection.setDefaultSSLSocketFactory(
+                    Endpoint.trusted(environment).getSocketFactory());
         } catch (CommandFailure unreadable) {
             // The files may be halfway through a renewal. The former ones stay in use until the next failure.
         }

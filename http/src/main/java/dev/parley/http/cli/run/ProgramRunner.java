@@ -96,7 +96,8 @@ final class ProgramRunner implements AutoCloseable {
 
     /** systemd signals all processes of a service at once, so a child may die of that just before this JVM notices its own signal. */
     private boolean isStopping(StepResult result) throws InterruptedException {
-        return wakeups.await(() -> stopSignal != null, result.equals(StepResult.SUCCEEDED) ? Duration.ZERO : SIGNAL_DELAY);
+        return wakeups.await(
+                () -> stopSignal != null, result.equals(StepResult.SUCCEEDED) ? Duration.ZERO : SIGNAL_DELAY);
     }
 
     private StepResult check(ProgramConfig config) throws InterruptedException {
@@ -108,8 +109,8 @@ final class ProgramRunner implements AutoCloseable {
             return runCommand("--check", options.check().get(), variables, options.readyTimeout());
         }
         try {
-            Path candidate = PrivateFiles.writeBeside(
-                    options.file().get(), config.input().file());
+            Path candidate =
+                    AtomicFiles.writeBeside(options.file().get(), config.input().file());
             try {
                 variables.put(ProgramEnvironment.FILE, candidate.toString());
                 return runCommand("--check", options.check().get(), variables, options.readyTimeout());
@@ -124,7 +125,7 @@ final class ProgramRunner implements AutoCloseable {
     private StepResult install(ProgramConfig config) {
         try {
             if (options.file().isPresent()) {
-                PrivateFiles.replace(options.file().get(), config.input().file());
+                AtomicFiles.replace(options.file().get(), config.input().file());
             }
             return StepResult.SUCCEEDED;
         } catch (IOException failure) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The validated options of {@link RunCommand}.
+ * The validated options of {@link RunProgramCommand}.
  *
  * @param client a name and its labels, with commas
  * @param signal a name without SIG

@@ -40,7 +40,7 @@ final class TestRun implements AutoCloseable {
     }
 
     static RunOptions options(List<String> words) {
-        var command = new RunCommand(terminal(Map.of()));
+        var command = new RunProgramCommand(terminal(Map.of()));
         new CommandLine(command).parseArgs(words.toArray(String[]::new));
         return command.options();
     }

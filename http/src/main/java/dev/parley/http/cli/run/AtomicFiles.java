@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes files that may hold opened secrets: only their owner can read them, and no reader sees half of one. */
-final class PrivateFiles {
-    private PrivateFiles() {}
+final class AtomicFiles {
+    private AtomicFiles() {}
 
     /** Writes a hidden file beside {@code target}, with the same ending, by which programs recognise a format. */
     static Path writeBeside(Path target, String content) throws IOException {

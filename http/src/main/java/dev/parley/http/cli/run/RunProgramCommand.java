@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         description = "Runs a program with its configuration, and follows changes. The program gets variables such as"
                 + " DB_POOL, or a file. A change with which it fails is rejected, which stops a roll-out, and the program"
                 + " gets its former configuration back. Exits as the program does.")
-public final class RunCommand implements Callable<Integer> {
+public final class RunProgramCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             split = ",",
@@ -139,7 +139,7 @@ public final class RunCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    public RunCommand(Terminal terminal) {
+    public RunProgramCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
@@ -176,10 +176,10 @@ public final class RunCommand implements Callable<Integer> {
                 profiles(),
                 client(),
                 program,
-                Optional.ofNullable(file).map(RunCommand::file),
+                Optional.ofNullable(file).map(RunProgramCommand::file),
                 Optional.ofNullable(check),
                 Optional.ofNullable(reload),
-                Optional.ofNullable(signal).map(RunCommand::signal),
+                Optional.ofNullable(signal).map(RunProgramCommand::signal),
                 Optional.ofNullable(ready),
                 timeLimit(),
                 duration("--settle", settle),
