@@ -12,6 +12,14 @@ spec:
           expr: parley_ready == 0
           for: 5m
           annotations: {summary: "{{ $labels.pod }} serves no requests."}
+        - alert: ParleyVoterDown
+          expr: parley_voters_live < parley_voters
+          for: 15m
+          annotations: {summary: "A voter is down; /v1/health of {{ $labels.pod }} names it."}
+        - alert: ParleyNoFailureTolerated
+          expr: parley_failures_tolerated == 0 and parley_voters > 1
+          for: 5m
+          annotations: {summary: "The failure of one more voter stops all writes."}
         - alert: ParleyLogGrows
           # Half of log.bytes-max.
           expr: parley_log_live_bytes > 32 * 1024 * 1024

@@ -234,9 +234,9 @@ schemas:
   ChatPresence: {room: text, users: [ChatUser]}
 
   ZooKeeper: {state: text, mode: text}
-  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, zookeeper: ZooKeeper, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (set_aside): [text], (disk): DiskShortage, (problem): text}
+  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (set_aside): [text], (disk): DiskShortage, (problem): text}
   DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
-  Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer}
+  Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
   Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer]}
   Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json}
@@ -247,7 +247,8 @@ schemas:
   Ready: {ready: boolean, missing: [text], (disk): DiskShortage}
   Components: {status: text, expected: [text], ready: [text], missing: [text], failed: [text]}
   MemberHealth: {id: text, state: text}
-  Health: {status: text, nodes: [MemberHealth], last_check: time}
+  VoterCount: {total: integer, live: integer, failures_tolerated: integer, missing: [text]}
+  Health: {status: text, nodes: [MemberHealth], (voters): VoterCount, last_check: time}
   MemberList: {members: [Member], revision: integer}
   ClusterLeader: {leader: text, epoch: text, since: time}
   EventPage: {events: [Event], next: text or null}

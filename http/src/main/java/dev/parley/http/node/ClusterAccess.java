@@ -7,8 +7,10 @@ import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.coordination.zookeeper.connection.ConnectionConfig;
 import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
 import dev.parley.coordination.zookeeper.server.ZooKeeperTls;
+import dev.parley.coordination.zookeeper.voters.ServerRecord;
 import dev.parley.http.node.config.HttpSettings;
 import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeIdentity;
 import java.io.IOException;
@@ -52,6 +54,17 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
                         embedded.self().clientPort(),
                         data)
                 .withTls(zooKeeperTls()));
+    }
+
+    /** This node's server as the others reach it; empty when ZooKeeper is elsewhere. */
+    Optional<ServerRecord> serverRecord(String node) {
+        if (!(config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded)) {
+            return Optional.empty();
+        }
+        ZooKeeperPeer self = embedded.self();
+        var peer = new EmbeddedConfig.Peer(
+                self.serverId(), reachable(self.host()), self.quorumPort(), self.electionPort());
+        return Optional.of(new ServerRecord(peer, self.clientPort(), node, true));
     }
 
     ConnectionConfig connection() {

@@ -22,7 +22,9 @@ import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.UnfoundedLog;
+import dev.parley.http.node.ensemble.EnsembleAgent;
 import dev.parley.http.node.ensemble.EnsembleGuard;
+import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -88,6 +90,7 @@ final class ClusterJoin {
             SwitchableReplica gate,
             BootstrapCheck freshness,
             NodeState surroundings,
+            VoterService voters,
             BooleanSupplier standsAside,
             Consumer<MaintenanceLock> turns,
             Executor leadership,
@@ -121,7 +124,13 @@ final class ClusterJoin {
                 .accept(new ClusterMaintenanceLock(connection, parts.ambient().nanos()));
         log(connection)
                 .filter(log -> handOver(connection) && claimName(connection))
-                .ifPresent(log -> entryBytes(ensemble).ifPresent(bytes -> follow(connection, log, bytes)));
+                .ifPresent(log -> {
+                    String node = parts.self().node();
+                    parts.voters()
+                            .attach(own(
+                                    EnsembleAgent.start(node, parts.cluster().serverRecord(node), connection)));
+                    entryBytes(ensemble).ifPresent(bytes -> follow(connection, log, bytes));
+                });
     }
 
     /** A client that is refused once waits for up to a second before it tries again. */

@@ -77,7 +77,8 @@ public final class Node implements AutoCloseable {
                 config.zookeeper() instanceof ZooKeeperSettings.Embedded configured
                         ? new EnsembleGuard(config.dataDirectory()).override(configured)
                         : Optional.empty();
-        Node node = new NodeAssembly(stored.map(config::withZooKeeper).orElse(config), version, environment).open();
+        Node node = new NodeAssembly(stored.map(config::withZooKeeper).orElse(config), version, environment)
+                .open(stored.isPresent());
         // The node's log file is open only now.
         stored.ifPresent(
                 ensemble -> LOG.atWarn()

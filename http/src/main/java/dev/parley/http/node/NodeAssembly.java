@@ -23,6 +23,7 @@ import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.StoreFiles;
+import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.process.ProcessParts;
 import dev.parley.http.node.runtime.CertificateWatch;
 import dev.parley.http.node.runtime.CloseStack;
@@ -80,10 +81,13 @@ final class NodeAssembly {
         this.agreed = new ReplicaAssembly(config, version, environment, opened, stop, replica, loops, storeFiles);
     }
 
-    /** @throws StartFailure when the node cannot start; what was opened is closed again */
-    Node open() {
+    /**
+     * @param overridesPeers whether the stored ensemble has replaced the configured one
+     * @throws StartFailure when the node cannot start; what was opened is closed again
+     */
+    Node open(boolean overridesPeers) {
         try {
-            return assemble();
+            return assemble(overridesPeers);
         } catch (RuntimeException failure) {
             stop.end();
             agreed.abandon();
@@ -99,7 +103,7 @@ final class NodeAssembly {
         }
     }
 
-    private Node assemble() {
+    private Node assemble(boolean overridesPeers) {
         NodeDirectory directory = opened.own(NodeDirectory.open(config.dataDirectory()));
         NodeIdentity identity = directory.identity();
         String id = identity.node(config.nodeId(), environment.secrets());
@@ -123,6 +127,8 @@ final class NodeAssembly {
         }
         var self = new PeerIdentity(id, environment.ids().get());
         var state = new NodeState(environment.nanos(), config.zookeeper() instanceof ZooKeeperSettings.Embedded);
+        var voters = new VoterService(replica, state, overridesPeers);
+        state.voters(voters);
         var board = new StatusBoard(
                 new EventLog(id, self.incarnation().toString(), environment.epochMillis()),
                 new NodeReports(),
@@ -165,7 +171,7 @@ final class NodeAssembly {
         // Both take their time, and neither needs the other to begin.
         StartTask.run("listen", http, () -> listen(self, cluster, state, gossip, board, processes, audit, mark));
         try {
-            agreed.open(self, cluster, directory, state, board, gossip, faults);
+            agreed.open(self, cluster, directory, state, voters, board, gossip, faults);
             agreed.startLoops(self.node(), cluster, board.events(), gossip, outgoing);
             tls.ifPresent(ours -> follow(ours, cluster, board.events()));
         } catch (RuntimeException failure) {

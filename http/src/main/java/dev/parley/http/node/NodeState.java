@@ -2,6 +2,7 @@ package dev.parley.http.node;
 
 import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
 import dev.parley.http.api.cluster.NodeFacts;
+import dev.parley.http.api.cluster.Voters;
 import dev.parley.http.node.directory.LocalTables;
 import dev.parley.store.storage.DiskShortage;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class NodeState implements NodeFacts {
     private final AtomicReference<Supplier<Optional<DiskShortage>>> diskShortage =
             new AtomicReference<>(Optional::empty);
     private volatile long logBytesMax = Long.MAX_VALUE;
+    private volatile Voters voters = Voters.NONE;
     private final AtomicReference<BooleanSupplier> exposed = new AtomicReference<>(() -> false);
     private final AtomicReference<Set<String>> alive = new AtomicReference<>(Set.of());
 
@@ -106,6 +108,15 @@ final class NodeState implements NodeFacts {
     @Override
     public Optional<DiskSpace> diskSpace() {
         return tables.get().map(Path::toFile).map(disk -> new DiskSpace(disk.getUsableSpace(), disk.getTotalSpace()));
+    }
+
+    void voters(Voters service) {
+        voters = service;
+    }
+
+    @Override
+    public Voters voters() {
+        return voters;
     }
 
     void logBytesMax(long bytes) {

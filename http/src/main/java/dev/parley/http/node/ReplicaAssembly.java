@@ -18,6 +18,7 @@ import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.StoreFiles;
 import dev.parley.http.node.directory.UnfoundedLog;
+import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.HaltOnFault;
 import dev.parley.http.node.runtime.NodeEnvironment;
@@ -97,6 +98,7 @@ final class ReplicaAssembly {
             ClusterAccess cluster,
             NodeDirectory directory,
             NodeState state,
+            VoterService voters,
             StatusBoard board,
             GossipParts gossip,
             HaltOnFault faults) {
@@ -141,6 +143,7 @@ final class ReplicaAssembly {
                 replica,
                 bootstrap.join(),
                 state,
+                voters,
                 board::isDraining,
                 storeFiles::share,
                 loops.part("leadership"),

@@ -54,10 +54,18 @@ final class StoredEnsembleTest {
         assertReads(1, "without-peers");
         assertTrue(Files.readString(directory.resolve("n3/parley.log")).contains("using the stored ensemble"));
 
+        assertTrue(client.get(httpPort(3), "/v1/status").body().contains("\"peers_overridden\":true"));
+        awaitHealth("healthy", "\"live\":3,\"failures_tolerated\":1,\"missing\":[]");
+
         assertRefused(4, 5, "names other servers than the ensemble of");
 
         // The directory of an earlier release differs only by this file.
         nodes.get(3).close();
+        ParleyProcess.await(
+                "the removal",
+                () -> client.send(httpPort(1), "DELETE", "/v1/members/n3", "").status() == 204);
+        awaitHealth("degraded", "\"live\":2,\"failures_tolerated\":0,\"missing\":[\"n3\"]");
+        assertTrue(client.get(httpPort(1), "/metrics").body().contains("parley_failures_tolerated 0.0"));
         Path stored = directory.resolve("n3/identity/ensemble");
         String ensemble = Files.readString(stored);
         Files.delete(stored);
@@ -111,6 +119,13 @@ final class StoredEnsembleTest {
 
     private void awaitReady(int node) {
         assertTrue(nodes.get(node).awaitReady(ParleyProcess.PATIENCE), nodes.get(node)::waitsFor);
+    }
+
+    private void awaitHealth(String status, String voters) {
+        ParleyProcess.await("health " + status + " with " + voters, () -> {
+            String health = client.get(httpPort(1), "/v1/health").body();
+            return health.contains("\"status\":\"" + status + "\"") && health.contains(voters);
+        });
     }
 
     private void assertRefused(int node, int servers, String reason) {

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
 import org.apache.zookeeper.server.ExitCode;
 import org.apache.zookeeper.server.ServerCnxnFactory;
@@ -66,12 +69,19 @@ final class StandaloneServer implements Server {
                         -1,
                         config.isSecure());
                 connections.startup(server);
+                // Nodes read the voters here. A standalone server would leave the znode empty, or as a former ensemble
+                // wrote it.
+                String voters = new Membership(Membership.FOUNDING, config.peers()).text();
+                database.getDataTree().setData(ZooDefs.CONFIG_NODE, voters.getBytes(StandardCharsets.UTF_8), -1, 0, 0);
                 // It acknowledges what it has applied, and nobody else can lead.
                 started.serving =
                         Optional.of(new ServingMember(config, server, database, () -> 0, Optional.of(() -> 0)));
             } catch (IOException | RuntimeException failure) {
                 started.close();
                 throw failure;
+            } catch (KeeperException.NoNodeException impossible) {
+                started.close();
+                throw new IllegalStateException("ZooKeeper has no configuration znode", impossible);
             }
             return started;
         } catch (IOException failure) {

@@ -3,6 +3,7 @@ package dev.parley.http.api.cluster;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.health.StatusBoard;
+import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.resource.EventOrigins;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
@@ -66,12 +67,13 @@ public final class MemberResource implements Resource {
     private Answer list(Request request, String rest) {
         Params params = request.params(LIST_PARAMETERS);
         boolean all = params.flag("all");
+        Optional<VoterCount> voters = facts.voters().count();
         try (OpenRead read = ReadLevel.of(params).open(replica)) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("members").array();
             for (Member member : Members.all(read.view())) {
                 if (all || isThere(read.view(), member.node())) {
-                    write(json, read.view(), member);
+                    write(json, read.view(), member, voters);
                 }
             }
             json.endArray().name("revision").number(read.revision());
@@ -88,7 +90,7 @@ public final class MemberResource implements Resource {
                 throw read.mark(Problem.of(ProblemType.NO_SUCH_MEMBER, "No member " + id + " is there."));
             }
             JsonWriter json = new JsonWriter(256);
-            write(json, read.view(), member.get());
+            write(json, read.view(), member.get(), facts.voters().count());
             return read.mark(Answer.json(200, json));
         }
     }
@@ -98,7 +100,7 @@ public final class MemberResource implements Resource {
         return !states.of(view, node).equals(MemberStates.AWAY);
     }
 
-    private void write(JsonWriter json, MapView view, Member member) {
+    private void write(JsonWriter json, MapView view, Member member, Optional<VoterCount> voters) {
         json.object().name("id").text(member.node());
         Optional<LiveMember> liveMember = LiveMembers.find(view, member.node());
         liveMember.ifPresent(
@@ -106,6 +108,8 @@ public final class MemberResource implements Resource {
         json.name("url").text(member.url());
         liveMember.ifPresent(there -> json.name("version").text(there.version()));
         json.name("state").text(states.of(view, member.node()));
+        voters.ifPresent(
+                count -> json.name("voter").bool(count.seatOf(member.node()).isPresent()));
         liveMember.flatMap(states::appliedRevision).ifPresent(revision -> json.name("applied_revision")
                 .number(revision));
         json.name("labels").object();

@@ -1,6 +1,7 @@
 package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.health.StatusBoard;
+import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.Request;
@@ -67,6 +68,13 @@ public final class Meters {
                 "parley.exposed",
                 "1 when other machines can reach this node without TLS or without rights",
                 () -> bit(facts.isExposed()));
+        voters(facts, "parley.voters", "voters of the embedded ensemble", VoterCount::total);
+        voters(facts, "parley.voters.live", "voters that are up", VoterCount::live);
+        voters(
+                facts,
+                "parley.failures.tolerated",
+                "voters that may still fail before writes stop",
+                VoterCount::failuresTolerated);
         gauge("parley.watches", "watches of this node", () -> watches.list().size());
         gauge("parley.watch.lag.revisions", "of the watch that is most behind", () -> watchLag(replica, watches));
         gauge("parley.rollouts", "roll-outs of the configuration under way", () -> rollouts(replica, true));
@@ -154,6 +162,10 @@ public final class Meters {
 
     private void status(String name, String what, ToDoubleFunction<Replica.Status> value) {
         gauge(name, what, () -> value.applyAsDouble(replica.status()));
+    }
+
+    private void voters(NodeFacts facts, String name, String what, ToDoubleFunction<VoterCount> value) {
+        gauge(name, what, () -> facts.voters().count().map(value::applyAsDouble).orElse(Double.NaN));
     }
 
     private void gauge(String name, String what, DoubleSupplier value) {

@@ -13,6 +13,10 @@ public interface NodeFacts {
 
     ZooKeeper zookeeper();
 
+    default Voters voters() {
+        return Voters.NONE;
+    }
+
     /** Ids of the nodes that are members of the cluster right now, as far as this node sees. */
     Set<String> alive();
 

@@ -116,6 +116,10 @@ public final class StatusResource implements Resource {
         json.name("zookeeper").object();
         json.name("state").text(zookeeper.state()).name("mode").text(zookeeper.mode());
         json.end();
+        facts.voters().count().ifPresent(voters -> VoterJson.write(json, voters));
+        if (facts.voters().overridesPeers()) {
+            json.name("peers_overridden").bool(true);
+        }
         json.name("uptime_seconds").number(facts.uptime().toSeconds());
         json.name("trim_held_by").array();
         status.trimHeldBy().forEach(json::text);

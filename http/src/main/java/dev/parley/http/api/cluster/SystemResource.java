@@ -2,6 +2,7 @@ package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
+import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.message.Answer;
@@ -12,6 +13,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Members;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** {@code /v1/system}, the parts of this node, and {@code /v1/health}, the cluster as this node sees it. */
@@ -52,7 +54,7 @@ public final class SystemResource implements Resource {
     }
 
     /**
-     * {@code critical} when writes through this node are refused, {@code degraded} when a member is not well, or when they wait, as they do
+     * {@code critical} when writes through this node are refused, {@code degraded} when a member or a voter is not well, or when they wait, as they do
      * for a second when another node's ZooKeeper has to lead.
      */
     private Answer health(Request request, String rest) {
@@ -63,14 +65,18 @@ public final class SystemResource implements Resource {
                 Members.all(view).forEach(member -> nodes.put(member.node(), states.of(view, member.node())));
             }
         });
-        boolean well = nodes.values().stream().allMatch(MemberStates.READY::equals);
+        Optional<VoterCount> voters = states.facts().voters().count();
+        boolean well = nodes.values().stream().allMatch(MemberStates.READY::equals)
+                && voters.map(count -> count.missing().isEmpty()).orElse(true);
         Replica.Status own = replica.status();
         String status = !own.accepting() ? "critical" : own.ready() && well ? "healthy" : "degraded";
         JsonWriter json = new JsonWriter(256);
         json.object().name("status").text(status).name("nodes").array();
         nodes.forEach((node, state) ->
                 json.object().name("id").text(node).name("state").text(state).end());
-        json.endArray().name("last_check").text(Times.format(board.lookedAtMillis()));
+        json.endArray();
+        voters.ifPresent(count -> VoterJson.write(json, count));
+        json.name("last_check").text(Times.format(board.lookedAtMillis()));
         return Answer.json(200, json.end());
     }
 }

@@ -22,6 +22,7 @@ public final class ClusterCheck {
         check.readiness(ready, status);
         check.log(status);
         check.members(members);
+        check.voters(status, members.path("members").size());
         check.rights(access);
         return check.findings;
     }
@@ -90,6 +91,34 @@ public final class ClusterCheck {
         } else if (present > 0) {
             findings.add(Diagnosis.ok(present + " nodes are there"));
         }
+    }
+
+    private void voters(JsonNode status, int members) {
+        if (status.path("peers_overridden").asBoolean()) {
+            findings.add(Diagnosis.warning(
+                    status.path("node").asText()
+                            + " runs in its stored ensemble, which differs from zookeeper.embedded.peers",
+                    "set peers and server-id as identity/ensemble in its data directory has them"));
+        }
+        JsonNode voters = status.path("voters");
+        int total = voters.path("total").asInt();
+        // An external ensemble has no count, and a node that is alone already has a warning.
+        if (total == 0 || total == 1 && members <= 1) {
+            return;
+        }
+        for (JsonNode missing : voters.path("missing")) {
+            findings.add(Diagnosis.warning(
+                    "the voter " + missing.asText() + " is down",
+                    "start it, or start an empty node with its server id and the cluster's list of peers"));
+        }
+        int tolerated = voters.path("failures_tolerated").asInt();
+        String count = voters.path("live").asInt() + " of " + total + " voters are up";
+        findings.add(
+                tolerated > 0
+                        ? Diagnosis.ok(count + ", and " + tolerated + " may fail")
+                        : Diagnosis.warning(
+                                count + ", and one more failure stops all writes",
+                                "keep three or five voters running"));
     }
 
     private void rights(JsonNode access) {

@@ -53,6 +53,22 @@ final class ClusterCheckTest {
         assertEquals("n3 is away", found.getLast().what());
     }
 
+    @Test
+    void threeMembersDoNotHideAMissingVoter() throws IOException {
+        String status = STATUS.replace(
+                "'node'",
+                "'peers_overridden':true,'voters':{'total':3,'live':2,'failures_tolerated':0,'missing':['n0']},'node'");
+
+        assertEquals(
+                List.of(
+                        "n1 runs in its stored ensemble, which differs from zookeeper.embedded.peers",
+                        "the voter n0 is down",
+                        "2 of 3 voters are up, and one more failure stops all writes"),
+                troubles(READY, status, THREE, ENFORCED).stream()
+                        .map(Diagnosis::what)
+                        .toList());
+    }
+
     private static List<Diagnosis> troubles(String ready, String status, String members, String access)
             throws IOException {
         return ClusterCheck.of(json(ready), json(status), json(members), json(access)).stream()

@@ -1,0 +1,59 @@
+package dev.parley.coordination.zookeeper.voters;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.parley.coordination.zookeeper.server.EmbeddedConfig.Peer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Says which node runs a ZooKeeper server, and where. The record outlives the node, so that a voter that is down can still be named.
+ *
+ * @param serving whether the node reaches the ensemble through this server; its session then proves that the server has a leader
+ */
+public record ServerRecord(Peer peer, int clientPort, String node, boolean serving) {
+
+    /** The name of a server whose node is not known. */
+    public static String nameOf(int serverId) {
+        return "server-" + serverId;
+    }
+
+    public int id() {
+        return peer.id();
+    }
+
+    /** The same server, after its node has stopped running it. */
+    public ServerRecord orphaned() {
+        return new ServerRecord(peer, clientPort, nameOf(id()), false);
+    }
+
+    byte[] encode() {
+        return ("host=" + peer.host() + "\nquorum-port=" + peer.quorumPort() + "\nelection-port=" + peer.electionPort()
+                        + "\nclient-port=" + clientPort + "\nnode=" + node + "\nserving=" + serving + "\n")
+                .getBytes(UTF_8);
+    }
+
+    /** Skips unknown fields, so that later versions can add some. Returns empty if the znode is no record. */
+    static Optional<ServerRecord> decode(String id, byte[] content) {
+        Map<String, String> fields = new String(content, UTF_8)
+                .lines()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> first));
+        try {
+            var peer = new Peer(
+                    Integer.parseInt(id),
+                    fields.getOrDefault("host", ""),
+                    Integer.parseInt(fields.getOrDefault("quorum-port", "")),
+                    Integer.parseInt(fields.getOrDefault("election-port", "")));
+            return Optional.of(new ServerRecord(
+                    peer,
+                    Integer.parseInt(fields.getOrDefault("client-port", "")),
+                    fields.getOrDefault("node", nameOf(peer.id())),
+                    Boolean.parseBoolean(fields.get("serving"))));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+}
