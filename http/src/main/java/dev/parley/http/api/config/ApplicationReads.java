@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import java.util.function.LongConsumer;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
@@ -48,12 +49,12 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
                 .distinct()
                 .map(application -> range(application + "/"))
                 .toList();
-        Answer answer = reads.serve(request, params, ranges, read -> content(read, prefixes, query, response));
+        Answer answer = reads.serve(request, params, ranges, (read, reserveHeap) -> content(read, reserveHeap, prefixes, query, response));
         return query.opensSecrets() ? answer.header("Cache-Control", "no-store") : answer;
     }
 
     private Content content(
-            OpenRead read, List<Bytes> prefixes, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
+            OpenRead read, LongConsumer reserveHeap, List<Bytes> prefixes, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
         Caller caller = Caller.current();
         for (Bytes prefix : prefixes) {
             Need need = Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(prefix));
@@ -61,7 +62,7 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
                 caller.require(need);
             }
         }
-        LayerReader.Merged stored = LayerReader.merge(read, prefixes);
+        LayerReader.Merged stored = LayerReader.merge(read, prefixes, reserveHeap);
         // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
         // revoked.
         stored.layers().forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, range(layer.prefix()))));

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import java.util.function.LongConsumer;
 import dev.parley.http.api.config.DigestReads.Content;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
@@ -54,10 +55,10 @@ public final class ConfigListResource implements Resource {
                 .orElseThrow(() -> Problem.parameter("as", "as must be one of flat, tree, yaml, properties, env."));
         if (params.flag("relative")) {
             Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
-            return reads.serve(request, params, List.of(KeyRange.prefix(folder)), read -> relative(read, folder, form));
+            return reads.serve(request, params, List.of(KeyRange.prefix(folder)), (read, reserveHeap) -> relative(read, reserveHeap, folder, form));
         }
         KeyRange range = prefix(params);
-        return reads.serve(request, params, List.of(range), read -> {
+        return reads.serve(request, params, List.of(range), (read, reserveHeap) -> {
             Map<String, Bytes> entries = entries(read, range);
             return content(List.of(new Layer("", entries)), form, () -> ConfigForms.absolute(form, entries));
         });
@@ -73,9 +74,9 @@ public final class ConfigListResource implements Resource {
         return Bytes.wrap(folder);
     }
 
-    private static Content relative(OpenRead read, Bytes folder, ProgramForm form) {
+    private static Content relative(OpenRead read, LongConsumer reserveHeap, Bytes folder, ProgramForm form) {
         if (form == ProgramForm.PROPERTIES || form == ProgramForm.ENV) {
-            LayerReader.Merged merged = LayerReader.merge(read, List.of(folder));
+            LayerReader.Merged merged = LayerReader.merge(read, List.of(folder), reserveHeap);
             return content(merged.layers(), form, () -> form.render(merged.config()));
         }
         Map<String, Bytes> entries = LayerReader.entries(read, KeyRange.prefix(folder), folder.size());

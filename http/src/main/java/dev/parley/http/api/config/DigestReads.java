@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import java.util.function.LongConsumer;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.parley.http.api.resource.ConfigClients;
@@ -40,8 +41,15 @@ public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clie
      */
     record Content(List<Layer> layers, Supplier<Answer> response) {}
 
+    /** Reads the content from a snapshot. */
+    @FunctionalInterface
+    interface ContentReader {
+        /** @param reserveHeap reserves bytes of the node's share for large requests, until the response is rendered */
+        Content read(OpenRead read, LongConsumer reserveHeap);
+    }
+
     /** @param ranges the paths whose change can alter the content */
-    Answer serve(Request request, Params params, List<KeyRange> ranges, Function<OpenRead, Content> content) {
+    Answer serve(Request request, Params params, List<KeyRange> ranges, ContentReader content) {
         ReadLevel level = ReadLevel.of(params);
         Replica seen = clients.seenBy(request, params, replica);
         Function<OpenRead, Answer> evaluate = read -> evaluate(request, read, content);
@@ -54,9 +62,13 @@ public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clie
         return ConfigReads.answer(level, seen, evaluate);
     }
 
-    private static Answer evaluate(Request request, OpenRead read, Function<OpenRead, Content> reader) {
+    private static Answer evaluate(Request request, OpenRead read, ContentReader reader) {
+        long[] reserved = {0};
         try {
-            Content content = reader.apply(read);
+            Content content = reader.read(read, bytes -> {
+                request.heap().require(bytes);
+                reserved[0] += bytes;
+            });
             String digest = digest(content.layers());
             Answer answer = Conditions.isKnown(request, digest)
                     ? Answer.of(304)
@@ -67,6 +79,9 @@ public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clie
                     refused.isTooLarge()
                             ? Problem.of(ProblemType.ANSWER_TOO_LARGE, refused.sentence())
                             : Problem.parameter("as", refused.sentence()));
+        } finally {
+            // A long poll must hold nothing while it waits.
+            request.heap().release(reserved[0]);
         }
     }
 

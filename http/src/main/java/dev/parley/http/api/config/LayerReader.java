@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import java.util.function.LongConsumer;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.appconfig.Layer;
 import dev.parley.http.appconfig.MergedConfig;
@@ -19,6 +20,12 @@ import java.util.Map;
 /** Reads prefixes of the configuration from one snapshot, up to a limit on their total size. */
 final class LayerReader {
     private static final int BYTES_MAX = 8 << 20;
+
+    /** Roughly how much heap a stored byte takes while it is parsed, merged and rendered. */
+    private static final int HEAP_PER_BYTE = 20;
+
+    /** Names are limited separately, so a merge stops growing at about this size. */
+    private static final int HEAP_BYTES_MAX = 48 << 20;
 
     /** @param layers those that have entries, weakest first */
     record Merged(List<Layer> layers, MergedConfig config) {}
@@ -40,8 +47,10 @@ final class LayerReader {
     /**
      * Merges the layers. When two entries of a layer have one name, the entry that was changed last wins. In all other cases the entries stay
      * in the order of their paths, so that equal contents give an equal digest regardless of how they came about.
+     *
+     * @param reserveHeap is asked for the bytes that the merge will take, and throws if the node has too many large reads under way
      */
-    static Merged merge(OpenRead read, List<Bytes> prefixes) {
+    static Merged merge(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
         LayerReader reader = new LayerReader(read);
         Map<String, List<Entry>> stored = new LinkedHashMap<>();
         for (Bytes prefix : prefixes) {
@@ -50,6 +59,7 @@ final class LayerReader {
                 stored.put(prefix.utf8(), entries);
             }
         }
+        reserveHeap.accept(Math.min(reader.bytes * HEAP_PER_BYTE, HEAP_BYTES_MAX));
         Merged byPath = merge(stored);
         if (!byPath.config().dependsOnEntryOrder()) {
             return byPath;

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.api.resource.HttpConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -179,6 +180,20 @@ class ConfigAppResourceTest {
         assertEquals(
                 "[{\"name\":\"orders\",\"profiles\":[\"_base\",\"prod\"]},{\"name\":\"web\",\"profiles\":[\"dev\"]}]",
                 server.get("/v1/config-apps").json().path("applications").toString());
+    }
+
+    @Test
+    void mergingCountsAgainstTheHeapShareOnlyWhileItLasts() {
+        var config = new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of()).withHeapBytes(3 << 20);
+        try (TestServer small = TestServer.start(config)) {
+            String value = '"' + "x".repeat(100_000) + '"';
+            small.put("/v1/config/orders/prod/a", value);
+            String known = "If-None-Match: " + small.get(PROD).header("ETag").orElseThrow();
+            // This poll merges twice, and the share has room for one merge.
+            assertEquals(304, small.get(PROD, known, "Prefer: wait=1").status());
+            small.put("/v1/config/orders/prod/b", value);
+            assertEquals("queue-full", small.get(PROD).problem());
+        }
     }
 
     @Test
