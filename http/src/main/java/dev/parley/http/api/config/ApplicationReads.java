@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import java.util.function.LongConsumer;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
@@ -27,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -49,12 +49,17 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
                 .distinct()
                 .map(application -> range(application + "/"))
                 .toList();
-        Answer answer = reads.serve(request, params, ranges, (read, reserveHeap) -> content(read, reserveHeap, prefixes, query, response));
+        Answer answer = reads.serve(
+                request, params, ranges, (read, reserveHeap) -> content(read, reserveHeap, prefixes, query, response));
         return query.opensSecrets() ? answer.header("Cache-Control", "no-store") : answer;
     }
 
     private Content content(
-            OpenRead read, LongConsumer reserveHeap, List<Bytes> prefixes, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
+            OpenRead read,
+            LongConsumer reserveHeap,
+            List<Bytes> prefixes,
+            Query query,
+            BiFunction<LayerStack, MergedConfig, Answer> response) {
         Caller caller = Caller.current();
         for (Bytes prefix : prefixes) {
             Need need = Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(prefix));

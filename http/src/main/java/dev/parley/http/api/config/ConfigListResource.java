@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import java.util.function.LongConsumer;
 import dev.parley.http.api.config.DigestReads.Content;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
@@ -24,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** {@code /v1/config} and {@code /v1/config-diff}: all entries with a prefix, and what differs between two revisions. */
@@ -55,7 +55,11 @@ public final class ConfigListResource implements Resource {
                 .orElseThrow(() -> Problem.parameter("as", "as must be one of flat, tree, yaml, properties, env."));
         if (params.flag("relative")) {
             Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
-            return reads.serve(request, params, List.of(KeyRange.prefix(folder)), (read, reserveHeap) -> relative(read, reserveHeap, folder, form));
+            return reads.serve(
+                    request,
+                    params,
+                    List.of(KeyRange.prefix(folder)),
+                    (read, reserveHeap) -> relative(read, reserveHeap, folder, form));
         }
         KeyRange range = prefix(params);
         return reads.serve(request, params, List.of(range), (read, reserveHeap) -> {

@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import java.util.function.LongConsumer;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.parley.http.api.resource.ConfigClients;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**

@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import java.util.function.LongConsumer;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.appconfig.Layer;
 import dev.parley.http.appconfig.MergedConfig;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /** Reads prefixes of the configuration from one snapshot, up to a limit on their total size. */
 final class LayerReader {

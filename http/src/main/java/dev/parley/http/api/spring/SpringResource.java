@@ -27,6 +27,8 @@ public final class SpringResource implements Resource {
     /** Clients send the default branch of a git repository as their label. Both common names mean the present state. */
     private static final Set<String> LABELS = Set.of("main", "master");
 
+    private static final String ON_PROFILE = "spring.config.activate.on-profile";
+
     private final ApplicationReads reads;
 
     public SpringResource(ApplicationReads reads) {
@@ -80,8 +82,16 @@ public final class SpringResource implements Resource {
                     .text(sourceName(layer.prefix()))
                     .name("source")
                     .object();
-            for (Scalar scalar : MergedConfig.of(List.of(layer)).scalars()) {
+            List<Scalar> scalars = MergedConfig.of(List.of(layer)).scalars();
+            for (Scalar scalar : scalars) {
                 json.member(scalar.name()).json(scalar.value().toString());
+            }
+            // Spring Boot asks for the default profile before it knows the active ones, and keeps that answer. Without
+            // this condition, a
+            // property that only the default profile has would be visible under every profile.
+            if (LayerNames.profileOf(layer.prefix()).equals(LayerNames.DEFAULT)
+                    && scalars.stream().noneMatch(scalar -> scalar.name().equals(ON_PROFILE))) {
+                json.member(ON_PROFILE).text(LayerNames.DEFAULT);
             }
             json.end().end();
         }

@@ -1,9 +1,9 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.resource.HttpConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.util.List;

@@ -25,6 +25,7 @@ class SpringResourceTest {
               {"path":"orders/_base/hosts","value":["a",{"port":1}]},
               {"path":"orders/_base/cors/[~1**]","value":{"none":null,"list":[],"map":{}}},
               {"path":"orders/prod/db/pool","value":20},
+              {"path":"billing/default/port","value":0},
               {"path":"billing/prod/rate","value":1.10}]}""").revision();
     }
 
@@ -44,6 +45,16 @@ class SpringResourceTest {
                 {"name":"parley:application","source":{"log.level":"info"}}]}""".formatted(revision), reply.body());
         assertEquals(Optional.of("application/json"), reply.header("Content-Type"));
         assertEquals(Optional.of("no-store"), reply.header("Cache-Control"));
+    }
+
+    @Test
+    void theDefaultLayerTellsSpringBootToIgnoreItUnderOtherProfiles() {
+        assertEquals(
+                "{\"port\":0,\"spring.config.activate.on-profile\":\"default\"}",
+                server.get("/spring/billing/default")
+                        .json()
+                        .at("/propertySources/0/source")
+                        .toString());
     }
 
     @ParameterizedTest
