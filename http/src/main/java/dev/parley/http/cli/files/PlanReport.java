@@ -53,11 +53,11 @@ final class PlanReport {
         return item.from().filter(SealedText::occursIn).isPresent();
     }
 
-    /** A line for each stored value that the files lack and that stays. */
+    /** A line for each stored value that pruning would delete. Sealed values are normally absent from the files. */
     static List<String> leftovers(FilePlan plan) {
         return plan.layers().stream()
                 .flatMap(layer -> layer.items().stream()
-                        .filter(item -> item.kind() == Kind.KEEP)
+                        .filter(item -> item.kind() == Kind.KEEP && !isSealed(item))
                         .map(item -> shown(layer.files().prefix() + item.path()) + " is " + whyKept(item)))
                 .toList();
     }

@@ -113,6 +113,7 @@ final class LayerDiffTest {
               ? c  1  not in the files; --prune deletes it
               + l  ["(sealed)"]
             1 to add, 1 to change, 0 to delete, as of revision 7""", PlanReport.text(plan));
+        assertEquals(List.of("p/c is not in the files; --prune deletes it"), PlanReport.leftovers(plan));
         assertFalse(PlanReport.json(plan).toString().contains("parley-sealed"));
     }
 
