@@ -1,0 +1,3 @@
+timeouts:
+  connect: 1s
+audit: on

@@ -1,0 +1,2 @@
+hosts: [dev-1, dev-2]
+plain: of dev

@@ -1,0 +1,2 @@
+both: from YAML
+only-yaml: true

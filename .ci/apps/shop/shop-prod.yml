@@ -1,0 +1,5 @@
+db:
+  pool: 20
+  hosts: [db-a, db-b]
+winner:
+  of-prod-and-own-prod: prod layer
