@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * @param layers those that have entries, weakest first
  */
-public record LayerStack(long revision, List<Layer> layers) {
+public record LayerStack(long revision, List<ConfigLayer> layers) {
     /** The reader of request bodies does not fit here, because a stack nests values that may already have the greatest allowed depth. */
     private static final ObjectReader READER =
             ExactNumbers.mapper(new JsonFactory()).build().reader();
@@ -32,7 +32,7 @@ public record LayerStack(long revision, List<Layer> layers) {
         if (!root.path("revision").isIntegralNumber() || !root.path("layers").isArray()) {
             throw new IOException("the text has no revision or no layers");
         }
-        List<Layer> layers = new ArrayList<>();
+        List<ConfigLayer> layers = new ArrayList<>();
         for (JsonNode layer : root.path("layers")) {
             if (!layer.path("prefix").isTextual() || !layer.path("entries").isObject()) {
                 throw new IOException("a layer has no prefix or no entries");
@@ -42,7 +42,7 @@ public record LayerStack(long revision, List<Layer> layers) {
                     .properties()
                     .forEach(entry -> entries.put(
                             entry.getKey(), Bytes.utf8(entry.getValue().toString())));
-            layers.add(new Layer(layer.path("prefix").textValue(), entries));
+            layers.add(new ConfigLayer(layer.path("prefix").textValue(), entries));
         }
         return new LayerStack(root.path("revision").longValue(), layers);
     }
@@ -50,7 +50,7 @@ public record LayerStack(long revision, List<Layer> layers) {
     public byte[] toJson() {
         JsonWriter json = new JsonWriter(1 << 12);
         json.object().name("revision").number(revision).name("layers").array();
-        for (Layer layer : layers) {
+        for (ConfigLayer layer : layers) {
             json.object().name("prefix").text(layer.prefix()).name("entries").object();
             layer.entries().forEach((path, value) -> json.member(path).value(value));
             json.end().end();

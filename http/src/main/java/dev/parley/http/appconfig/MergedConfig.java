@@ -37,9 +37,9 @@ public final class MergedConfig {
      * @param layers weakest first
      * @throws UnrepresentableConfig when the objects of the layers have too many members
      */
-    public static MergedConfig of(List<Layer> layers) {
+    public static MergedConfig of(List<ConfigLayer> layers) {
         MergedConfig merged = new MergedConfig();
-        for (Layer layer : layers) {
+        for (ConfigLayer layer : layers) {
             layer.entries().forEach((entry, json) -> {
                 Source source = new Source(layer.prefix(), entry, List.of());
                 if (isObject(json)) {

@@ -22,14 +22,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MergedConfigTest {
     /** Layers are separated by {@code ;}, weakest first. Each is a JSON object of entries, with single quotes. */
     private static MergedConfig merge(String layers) {
-        List<Layer> parsed = new ArrayList<>();
+        List<ConfigLayer> parsed = new ArrayList<>();
         for (String layer : layers.split(";")) {
             Map<String, Bytes> entries = new LinkedHashMap<>();
             JsonReader.stored(Bytes.utf8(layer.replace('\'', '"')))
                     .properties()
                     .forEach(entry -> entries.put(
                             entry.getKey(), Bytes.utf8(entry.getValue().toString())));
-            parsed.add(new Layer("app/" + parsed.size() + "/", entries));
+            parsed.add(new ConfigLayer("app/" + parsed.size() + "/", entries));
         }
         return MergedConfig.of(parsed);
     }
@@ -76,14 +76,14 @@ class MergedConfigTest {
     void aTreeOfRandomLayersHasTheSameNamesAndValuesAsTheFlatForm() {
         var random = new Random(34);
         for (int round = 0; round < 2_000; round++) {
-            List<Layer> layers = new ArrayList<>();
+            List<ConfigLayer> layers = new ArrayList<>();
             for (int entry = 0; entry < 6; entry++) {
                 var path = new StringBuilder("a");
                 for (int depth = random.nextInt(4); depth > 0; depth--) {
                     path.append(List.of("/a", ".a", "/b", ".b", "-c", "/[k]").get(random.nextInt(6)));
                 }
                 layers.add(
-                        new Layer("app/" + entry + "/", Map.of(path.toString(), Bytes.utf8(Integer.toString(entry)))));
+                        new ConfigLayer("app/" + entry + "/", Map.of(path.toString(), Bytes.utf8(Integer.toString(entry)))));
             }
             MergedConfig merged = MergedConfig.of(layers);
             assertEquals(

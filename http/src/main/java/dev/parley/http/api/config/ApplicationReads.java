@@ -6,7 +6,7 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.config.DigestReads.Content;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
@@ -71,7 +71,7 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
         // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
         // revoked.
         stored.layers().forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, range(layer.prefix()))));
-        List<Layer> withSecrets = stored.layers().stream()
+        List<ConfigLayer> withSecrets = stored.layers().stream()
                 .filter(layer -> query.opensSecrets()
                         && layer.entries().values().stream().anyMatch(SealedText::occursIn))
                 .toList();
@@ -81,7 +81,7 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
                 return response.apply(new LayerStack(read.revision(), stored.layers()), stored.config());
             }
             caller.trail().requireRecord();
-            List<Layer> opened = stored.layers().stream().map(this::open).toList();
+            List<ConfigLayer> opened = stored.layers().stream().map(this::open).toList();
             return response.apply(new LayerStack(read.revision(), opened), MergedConfig.of(opened));
         });
     }
@@ -107,7 +107,7 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
         return empty[0];
     }
 
-    private Layer open(Layer layer) {
+    private ConfigLayer open(ConfigLayer layer) {
         Map<String, Bytes> opened = new LinkedHashMap<>();
         layer.entries().forEach((entry, json) -> {
             String path = layer.prefix() + entry;
@@ -117,7 +117,7 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
                 throw Problem.of(ProblemType.KEY_MISSING, path + " cannot be opened. " + failure.sentence());
             }
         });
-        return new Layer(layer.prefix(), opened);
+        return new ConfigLayer(layer.prefix(), opened);
     }
 
     private static KeyRange range(String prefix) {

@@ -6,7 +6,7 @@ import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
-import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
@@ -64,7 +64,7 @@ public final class ConfigListResource implements Resource {
         KeyRange range = prefix(params);
         return reads.serve(request, params, List.of(range), (read, reserveHeap) -> {
             Map<String, Bytes> entries = entries(read, range);
-            return content(List.of(new Layer("", entries)), form, () -> ConfigForms.absolute(form, entries));
+            return content(List.of(new ConfigLayer("", entries)), form, () -> ConfigForms.absolute(form, entries));
         });
     }
 
@@ -84,10 +84,10 @@ public final class ConfigListResource implements Resource {
             return content(merged.layers(), form, () -> form.render(merged.config()));
         }
         Map<String, Bytes> entries = LayerReader.entries(read, KeyRange.prefix(folder), folder.size());
-        return content(List.of(new Layer("", entries)), form, () -> ConfigForms.relative(form, entries));
+        return content(List.of(new ConfigLayer("", entries)), form, () -> ConfigForms.relative(form, entries));
     }
 
-    private static Content content(List<Layer> layers, ProgramForm form, Supplier<byte[]> body) {
+    private static Content content(List<ConfigLayer> layers, ProgramForm form, Supplier<byte[]> body) {
         return new Content(layers, () -> Answer.of(200).stored(form.mediaType(), body.get()));
     }
 

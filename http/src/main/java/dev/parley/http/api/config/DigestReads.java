@@ -6,7 +6,7 @@ import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.LongPoll;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
-import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
@@ -39,7 +39,7 @@ public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clie
      * @param layers everything that the response depends on
      * @param response called only when the client does not have these layers already
      */
-    record Content(List<Layer> layers, Supplier<Answer> response) {}
+    record Content(List<ConfigLayer> layers, Supplier<Answer> response) {}
 
     /** Reads the content from a snapshot. */
     @FunctionalInterface
@@ -85,9 +85,9 @@ public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clie
         }
     }
 
-    private static String digest(List<Layer> layers) {
+    private static String digest(List<ConfigLayer> layers) {
         Hasher digest = Hashing.sha256().newHasher();
-        for (Layer layer : layers) {
+        for (ConfigLayer layer : layers) {
             // The lengths keep different contents from running together into the same bytes.
             BinaryWriter out = new BinaryWriter(1 << 12)
                     .text(layer.prefix())

@@ -1,7 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -28,7 +28,7 @@ final class LayerReader {
     private static final int HEAP_BYTES_MAX = 48 << 20;
 
     /** @param layers those that have entries, weakest first */
-    record Merged(List<Layer> layers, MergedConfig config) {}
+    record Merged(List<ConfigLayer> layers, MergedConfig config) {}
 
     private record Entry(String path, Bytes json, long revision) {}
 
@@ -69,8 +69,8 @@ final class LayerReader {
     }
 
     private static Merged merge(Map<String, List<Entry>> stored) {
-        List<Layer> layers = new ArrayList<>();
-        stored.forEach((prefix, entries) -> layers.add(new Layer(prefix, toMap(entries))));
+        List<ConfigLayer> layers = new ArrayList<>();
+        stored.forEach((prefix, entries) -> layers.add(new ConfigLayer(prefix, toMap(entries))));
         return new Merged(layers, MergedConfig.of(layers));
     }
 

@@ -4,7 +4,7 @@ import dev.parley.http.api.config.ApplicationReads;
 import dev.parley.http.api.config.NameLists;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
-import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
@@ -76,7 +76,7 @@ public final class SpringResource implements Resource {
     /** The client merges the sources itself, and expects the strongest first. */
     private static void writeSources(JsonWriter json, LayerStack stack) {
         json.name("propertySources").array();
-        for (Layer layer : stack.layers().reversed()) {
+        for (ConfigLayer layer : stack.layers().reversed()) {
             json.object()
                     .name("name")
                     .text(sourceName(layer.prefix()))

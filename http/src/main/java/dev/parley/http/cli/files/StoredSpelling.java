@@ -2,7 +2,7 @@ package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.PropertyNames;
@@ -163,7 +163,7 @@ final class StoredSpelling {
     /** Empty for a value that has no such export, and therefore matches no line. */
     private static List<Scalar> scalars(String path, JsonNode value) {
         try {
-            Layer layer = new Layer("", Map.of(path, Bytes.utf8(value.toString())));
+            ConfigLayer layer = new ConfigLayer("", Map.of(path, Bytes.utf8(value.toString())));
             return MergedConfig.of(List.of(layer)).scalars();
         } catch (UnrepresentableConfig tooLarge) {
             return List.of();

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.appconfig.Layer;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.MergedConfig;
@@ -42,7 +42,7 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
             throw new CommandFailure(ExitCode.FAILED, "the answer has no layers; is it a Parley node that answers?");
         }
         Map<String, String> digests = new HashMap<>();
-        for (Layer layer : stack.layers()) {
+        for (ConfigLayer layer : stack.layers()) {
             Stream<String> entries = layer.entries().entrySet().stream()
                     .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue().utf8()));
             digests.put(layer.prefix(), digest(entries));
@@ -50,7 +50,7 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
         return new ProgramConfig(stack.revision(), Map.copyOf(digests), input(stack.layers()), answer);
     }
 
-    private ProgramInput input(List<Layer> layers) {
+    private ProgramInput input(List<ConfigLayer> layers) {
         try {
             MergedConfig merged = MergedConfig.of(layers);
             if (options.file().isPresent()) {

@@ -10,8 +10,8 @@ import java.util.Map;
  * @param prefix including its final slash
  * @param entries JSON values by their path relative to the prefix. If two entries have the same name, the later one in iteration order wins
  */
-public record Layer(String prefix, Map<String, Bytes> entries) {
-    public Layer {
+public record ConfigLayer(String prefix, Map<String, Bytes> entries) {
+    public ConfigLayer {
         entries = Collections.unmodifiableMap(entries);
     }
 }
