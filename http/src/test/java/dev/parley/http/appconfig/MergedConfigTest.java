@@ -82,8 +82,8 @@ class MergedConfigTest {
                 for (int depth = random.nextInt(4); depth > 0; depth--) {
                     path.append(List.of("/a", ".a", "/b", ".b", "-c", "/[k]").get(random.nextInt(6)));
                 }
-                layers.add(
-                        new ConfigLayer("app/" + entry + "/", Map.of(path.toString(), Bytes.utf8(Integer.toString(entry)))));
+                layers.add(new ConfigLayer(
+                        "app/" + entry + "/", Map.of(path.toString(), Bytes.utf8(Integer.toString(entry)))));
             }
             MergedConfig merged = MergedConfig.of(layers);
             assertEquals(
