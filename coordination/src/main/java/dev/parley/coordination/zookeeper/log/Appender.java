@@ -182,6 +182,14 @@ final class Appender {
                         null);
     }
 
+    /** A throttled request says nothing about the log, so it does not count as an attempt. The server has delayed it already. */
+    private void rollAgain(LogConnection link, int rc) {
+        if (rc == Code.THROTTLEDOP.intValue()) {
+            rollAttempts--;
+        }
+        roll(link);
+    }
+
     private void rootRead(LogConnection link, int rc, byte[] data, Stat stat) {
         switch (LogContext.code(rc)) {
             case OK -> {
@@ -200,7 +208,7 @@ final class Appender {
                         "there is no log " + context.paths().log());
             case NOAUTH -> context.broken("no-access", "the ensemble refuses this cluster's secret");
             case CONNECTIONLOSS, SESSIONEXPIRED -> {} // the next link begins anew
-            default -> roll(link);
+            default -> rollAgain(link, rc);
         }
     }
 
@@ -223,7 +231,7 @@ final class Appender {
                 }
             }
             case CONNECTIONLOSS, SESSIONEXPIRED -> {}
-            default -> roll(link); // gone: the root has moved on since
+            default -> rollAgain(link, rc); // gone: the root has moved on since
         }
     }
 
@@ -244,7 +252,7 @@ final class Appender {
                             if (code == Code.OK) {
                                 adopt(next);
                             } else if (code != Code.CONNECTIONLOSS && code != Code.SESSIONEXPIRED) {
-                                roll(link); // somebody else was first
+                                rollAgain(link, rc); // somebody else was first
                             }
                         }),
                         null);

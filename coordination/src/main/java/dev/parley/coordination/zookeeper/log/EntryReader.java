@@ -219,7 +219,13 @@ final class EntryReader {
                     .getData(
                             context.paths().entry(place.segment(), place.sequence(wanted)),
                             false,
-                            (rc, path, ctx, data, stat) -> context.run(() -> looks.entry = entry(rc, data, stat)),
+                            (rc, path, ctx, data, stat) -> context.run(() -> {
+                                if (rc == Code.OK.intValue()) {
+                                    looks.entry = entry(data, stat);
+                                } else if (rc != Code.NONODE.intValue()) {
+                                    looks.failure = LogContext.code(rc);
+                                }
+                            }),
                             null);
         }
         link.handle()
@@ -241,10 +247,7 @@ final class EntryReader {
                         null);
     }
 
-    private @Nullable StoredEntry entry(int rc, byte[] data, Stat stat) {
-        if (rc != Code.OK.intValue()) {
-            return null;
-        }
+    private StoredEntry entry(byte[] data, Stat stat) {
         return new StoredEntry(new LogIndex(wanted), stat.getCzxid(), dev.parley.store.data.Bytes.wrap(data));
     }
 

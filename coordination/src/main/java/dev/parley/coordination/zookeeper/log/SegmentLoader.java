@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.log;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,16 +31,34 @@ final class SegmentLoader {
                         context.paths().root(),
                         false,
                         (rc, path, ctx, children) -> context.run(link, () -> {
-                            Code code = LogContext.code(rc);
-                            if (code == Code.OK) {
-                                loadBases(link, children);
+                            List<Code> answers = new ArrayList<>(List.of(LogContext.code(rc)));
+                            if (rc == Code.OK.intValue()) {
+                                loadBases(link, children, answers);
                             }
-                            loadRoot(link, onLoaded);
+                            loadRoot(link, root -> onLoaded.accept(unlessIncomplete(root, answers)));
                         }),
                         null);
     }
 
-    private void loadBases(LogConnection link, List<String> children) {
+    /** Only NONODE proves that a segment is missing. After any other error, such as throttling, the table may have gaps. */
+    private static Loaded unlessIncomplete(Loaded root, List<Code> answers) {
+        if (!(root instanceof Loaded.Ready)) {
+            return root;
+        }
+        return answers.stream()
+                .filter(code -> code != Code.OK && code != Code.NONODE)
+                .findFirst()
+                .map(SegmentLoader::failure)
+                .orElse(root);
+    }
+
+    private static Loaded failure(Code code) {
+        return code == Code.NOAUTH
+                ? new Loaded.Broken("no-access", "the ensemble refuses this cluster's secret")
+                : new Loaded.Failed("ZooKeeper answered " + code);
+    }
+
+    private void loadBases(LogConnection link, List<String> children, List<Code> answers) {
         for (String child : children) {
             OptionalLong segment = LogPaths.segmentOf(child);
             if (segment.isEmpty()
@@ -51,6 +70,7 @@ final class SegmentLoader {
                             context.paths().segment(segment.getAsLong()),
                             false,
                             (rc, path, ctx, data, stat) -> context.run(link, () -> {
+                                answers.add(LogContext.code(rc));
                                 if (rc == Code.OK.intValue()) {
                                     SegmentRecord.decode(data).ifPresent(record -> context.segments()
                                             .learn(segment.getAsLong(), record.base()));
@@ -76,11 +96,8 @@ final class SegmentLoader {
             return new Loaded.Broken(
                     "log-behind-replica", "there is no log " + context.paths().log());
         }
-        if (code == Code.NOAUTH) {
-            return new Loaded.Broken("no-access", "the ensemble refuses this cluster's secret");
-        }
         if (code != Code.OK) {
-            return new Loaded.Failed("ZooKeeper answered " + code);
+            return failure(code);
         }
         Optional<RootRecord> root = RootRecord.decode(data);
         if (root.isEmpty()) {

@@ -186,6 +186,8 @@ public final class ZooKeeperLog implements ReplicatedLog {
                         (rc, path, ctx) -> context.run(link, () -> {
                             if (rc == Code.OK.intValue()) {
                                 watching = link.handle();
+                            } else if (rc == Code.THROTTLEDOP.intValue()) {
+                                watch(link);
                             }
                         }),
                         null);
