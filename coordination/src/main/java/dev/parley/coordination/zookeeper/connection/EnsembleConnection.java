@@ -94,6 +94,11 @@ public final class EnsembleConnection implements AutoCloseable {
         return ensemble.serving();
     }
 
+    /** Whether the servers run outside this process. */
+    public boolean isExternal() {
+        return ensemble instanceof Ensemble.External;
+    }
+
     /** What every znode of the cluster is created with. */
     public List<ACL> acl() {
         return acl;

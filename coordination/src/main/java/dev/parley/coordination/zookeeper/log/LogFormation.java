@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -107,6 +108,8 @@ public final class LogFormation {
     private static Formed attempted(Trial trial) {
         try {
             return trial.run();
+        } catch (UnmetRequirement unmet) {
+            return new Formed.Unavailable(unmet.getMessage());
         } catch (KeeperException failure) {
             return new Formed.Unavailable("ZooKeeper answered " + failure.code());
         } catch (InterruptedException interrupted) {
@@ -216,15 +219,20 @@ public final class LogFormation {
         }
 
         private void createParents(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
-            int slash = 0;
-            while (slash >= 0) {
-                slash = logs.indexOf('/', slash + 1);
-                String parent = slash < 0 ? logs : logs.substring(0, slash);
-                try {
-                    zooKeeper.create(parent, new byte[0], connection.aclFor(parent), CreateMode.PERSISTENT);
-                } catch (KeeperException.NodeExistsException there) {
-                    LOG.trace("event=exists path={}", parent);
-                }
+            createMissing(zooKeeper, logs);
+        }
+
+        /** Works upwards, because ZooKeeper checks the permission to create a znode before it checks whether the znode exists. */
+        private void createMissing(ZooKeeper zooKeeper, String path) throws KeeperException, InterruptedException {
+            try {
+                zooKeeper.create(path, new byte[0], connection.aclFor(path), CreateMode.PERSISTENT);
+            } catch (KeeperException.NodeExistsException there) {
+                LOG.trace("event=exists path={}", path);
+            } catch (KeeperException.NoNodeException noParent) {
+                createMissing(zooKeeper, ZKPaths.getPathAndNode(path).getPath());
+                createMissing(zooKeeper, path);
+            } catch (KeeperException.NoAuthException refused) {
+                throw connection.isExternal() ? UnmetRequirement.permissionToCreate(path) : refused;
             }
         }
 

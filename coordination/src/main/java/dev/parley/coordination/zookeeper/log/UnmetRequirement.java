@@ -1,0 +1,27 @@
+package dev.parley.coordination.zookeeper.log;
+
+import org.apache.zookeeper.KeeperException;
+
+/** An external ensemble refused something that only its administrators can grant. The message tells the operator what to ask for. */
+final class UnmetRequirement extends KeeperException {
+    private static final long serialVersionUID = 1;
+
+    private final String message;
+
+    private UnmetRequirement(Code code, String message) {
+        super(code);
+        this.message = message;
+    }
+
+    static UnmetRequirement permissionToCreate(String path) {
+        return new UnmetRequirement(
+                Code.NOAUTH,
+                "this node has no permission to create " + path + "; add a path that was prepared for this cluster to"
+                        + " zookeeper.connect, or check the secret if the servers belong to another cluster");
+    }
+
+    @Override
+    public String getMessage() {
+        return message;
+    }
+}

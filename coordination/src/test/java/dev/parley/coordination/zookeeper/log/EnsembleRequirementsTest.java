@@ -1,0 +1,84 @@
+package dev.parley.coordination.zookeeper.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.coordination.zookeeper.connection.ConnectionConfig;
+import dev.parley.coordination.zookeeper.connection.Ensemble;
+import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.coordination.zookeeper.log.LogFormation.Formed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster starts on an ensemble that others administer, or says what the ensemble lacks. */
+final class EnsembleRequirementsTest {
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private FileTxnSnapLog storage;
+    private String address;
+
+    @BeforeEach
+    void prepare(@TempDir Path directory) throws Exception {
+        storage = ScriptedServer.Storage.in(directory);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+    }
+
+    private ScriptedServer start(ScriptedServer server) throws Exception {
+        opened.push(server);
+        address = server.listen();
+        return server;
+    }
+
+    private EnsembleConnection connect(String namespace, String secret, String... otherSecrets) {
+        var connection = EnsembleConnection.open(
+                new Ensemble.External(address),
+                new ConnectionConfig(namespace, secret, List.of(otherSecrets), Duration.ofSeconds(20), Map.of()));
+        opened.push(connection);
+        assertTrue(connection.awaitConnected(20_000));
+        return connection;
+    }
+
+    private static Formed form(EnsembleConnection connection) {
+        return LogFormation.form(connection, Optional.empty(), () -> true, UUID::randomUUID);
+    }
+
+    private static void assertRefused(String reason, Formed formed) {
+        String why = assertInstanceOf(Formed.Unavailable.class, formed).why();
+        assertTrue(why.contains(reason), why);
+    }
+
+    @Test
+    void aPreparedPathIsEnoughAndARefusedPathIsNamed() throws Exception {
+        start(new ScriptedServer(storage));
+        EnsembleConnection admin = connect("/teams", "admin");
+        admin.curator().create().forPath("/teams");
+        admin.curator().create().withACL(Ids.OPEN_ACL_UNSAFE).forPath("/teams/orders");
+        admin.curator().setACL().withACL(admin.acl()).forPath("/");
+
+        EnsembleConnection node = connect("/teams/orders/eu/test", "secret");
+        assertInstanceOf(Formed.Founded.class, form(node));
+        // The recipes create their parents through Curator.
+        node.curator().create().creatingParentsIfNeeded().forPath(node.path("/members/one"));
+        assertEquals(node.acl(), node.curator().getACL().forPath(node.path("")));
+
+        assertRefused("no permission to create /teams/billing;", form(connect("/teams/billing/test", "secret")));
+    }
+}
