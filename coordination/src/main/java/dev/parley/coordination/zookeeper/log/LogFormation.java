@@ -129,7 +129,7 @@ public final class LogFormation {
 
         Formed form(Optional<UUID> manifestLog, BooleanSupplier everyPeerIsFresh, Supplier<UUID> newLog)
                 throws KeeperException, InterruptedException {
-            ZooKeeper zooKeeper = handle();
+            ZooKeeper zooKeeper = checkedHandle();
             for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
                 Stat stat = new Stat();
                 Optional<UUID> current = inUse(zooKeeper, stat);
@@ -153,7 +153,7 @@ public final class LogFormation {
         }
 
         Formed refound(UUID newLog, long applied) throws KeeperException, InterruptedException {
-            ZooKeeper zooKeeper = handle();
+            ZooKeeper zooKeeper = checkedHandle();
             createParents(zooKeeper);
             Stat stat = new Stat();
             Formed formed = inUse(zooKeeper, stat).equals(Optional.of(newLog))
@@ -176,7 +176,7 @@ public final class LogFormation {
 
         Formed foundBehind(UUID newLog, long applied, BooleanSupplier everyPeerIsFresh)
                 throws KeeperException, InterruptedException {
-            ZooKeeper zooKeeper = handle();
+            ZooKeeper zooKeeper = checkedHandle();
             createParents(zooKeeper);
             Stat stat = new Stat();
             Optional<UUID> current = inUse(zooKeeper, stat);
@@ -255,6 +255,19 @@ public final class LogFormation {
                 // Either it is there now, or it is not: the name is ours alone.
                 return inUse(handle(), new Stat()).equals(Optional.of(log));
             }
+        }
+
+        private ZooKeeper checkedHandle() throws KeeperException, InterruptedException {
+            ZooKeeper zooKeeper = handle();
+            if (connection.isExternal()) {
+                try {
+                    // This request came with 3.6, like the persistent watches that the log needs, and has no effect.
+                    zooKeeper.getEphemerals(logs);
+                } catch (KeeperException.UnimplementedException tooOld) {
+                    throw UnmetRequirement.version();
+                }
+            }
+            return zooKeeper;
         }
 
         private ZooKeeper handle() throws KeeperException, InterruptedException {

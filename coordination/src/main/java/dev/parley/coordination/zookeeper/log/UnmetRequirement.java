@@ -20,6 +20,10 @@ final class UnmetRequirement extends KeeperException {
                         + " zookeeper.connect, or check the secret if the servers belong to another cluster");
     }
 
+    static UnmetRequirement version() {
+        return new UnmetRequirement(Code.UNIMPLEMENTED, "the server is too old; ZooKeeper 3.6 or newer is needed");
+    }
+
     @Override
     public String getMessage() {
         return message;

@@ -8,6 +8,8 @@ import dev.parley.coordination.zookeeper.connection.ConnectionConfig;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.log.LogFormation.Formed;
+import dev.parley.store.log.LogIndex;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,7 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.server.RequestRecord;
+import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,5 +88,25 @@ final class EnsembleRequirementsTest {
         assertEquals(node.acl(), node.curator().getACL().forPath(node.path("")));
 
         assertRefused("no permission to create /teams/billing;", form(connect("/teams/billing/test", "secret")));
+    }
+
+    @Test
+    void anOldServerIsNamedBeforeAnythingIsCreated() throws Exception {
+        ScriptedServer server = start(new ScriptedServer(storage) {
+            @Override
+            public void processPacket(ServerCnxn client, RequestHeader header, RequestRecord request)
+                    throws IOException {
+                if (header.getType() > OpCode.sasl) { // 3.5 knows no higher operation
+                    client.sendResponse(new ReplyHeader(header.getXid(), 0, Code.UNIMPLEMENTED.intValue()), null, "");
+                } else {
+                    super.processPacket(client, header, request);
+                }
+            }
+        });
+        EnsembleConnection node = connect("/parley/test", "secret");
+        assertRefused("3.6 or newer", form(node));
+        assertRefused("3.6 or newer", LogFormation.refound(node, new UUID(1, 1), new LogIndex(5)));
+        assertRefused("3.6 or newer", LogFormation.foundBehind(node, new UUID(1, 1), new LogIndex(5), () -> true));
+        assertEquals(List.of("zookeeper"), server.getZKDatabase().getChildren("/", null, null));
     }
 }
