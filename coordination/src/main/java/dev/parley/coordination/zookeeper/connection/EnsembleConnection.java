@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.coordination.zookeeper.server.JvmSettings;
 import dev.parley.coordination.zookeeper.server.ServingMember;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +24,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /**
  * One session with the ensemble at a time, kept alive by Curator. Recipes use {@link #curator()}; the log uses the raw
@@ -38,10 +36,11 @@ public final class EnsembleConnection implements AutoCloseable {
 
     private final Ensemble ensemble;
     private final ConnectionConfig config;
-    private final List<ACL> acl;
     private final Object lock = new Object();
     private final List<SessionListener> listeners = new ArrayList<>();
     private final CuratorFramework curator;
+
+    private volatile PasswordDigest digest = PasswordDigest.ofThisProcess();
 
     // Guarded by lock.
     private Handle current = Handle.NONE;
@@ -56,8 +55,6 @@ public final class EnsembleConnection implements AutoCloseable {
         this.ensemble = ensemble;
         this.config = config;
         this.sessionTimeout = config.sessionTimeout();
-        // ZooKeeper asks the list whether it contains null, which List.of does not answer.
-        this.acl = Collections.singletonList(new ACL(ZooDefs.Perms.ALL, digest(config.secret())));
         this.curator = CuratorFrameworkFactory.builder()
                 .connectString(ensemble.connectString())
                 .sessionTimeoutMs((int) config.sessionTimeout().toMillis())
@@ -65,7 +62,7 @@ public final class EnsembleConnection implements AutoCloseable {
                 .retryPolicy(new BoundedExponentialBackoffRetry(50, 1_000, 5))
                 .ensembleTracker(false)
                 .dontUseContainerParents()
-                .aclProvider(new NamespaceAcl(config.namespace(), acl))
+                .aclProvider(new NamespaceAcl())
                 .zookeeperFactory(new HandleFactory())
                 .zkClientConfig(clientConfig(config))
                 .build();
@@ -101,12 +98,25 @@ public final class EnsembleConnection implements AutoCloseable {
 
     /** What every znode of the cluster is created with. */
     public List<ACL> acl() {
-        return acl;
+        // ZooKeeper asks the list whether it contains null, which List.of does not answer.
+        return Collections.singletonList(new ACL(ZooDefs.Perms.ALL, digest.id(config.secret())));
+    }
+
+    /**
+     * From now on hashes the secrets as the servers do.
+     *
+     * @param stored an ACL that the servers have accepted this session by, or have derived from it
+     * @return false if the ACL names none of this node's secrets; nothing changes then
+     */
+    public boolean adoptDigestOf(List<ACL> stored) {
+        Optional<PasswordDigest> used = PasswordDigest.usedIn(stored, secrets().toList());
+        used.ifPresent(found -> digest = found);
+        return used.isPresent();
     }
 
     /** As whom each session authenticates: one for each secret, and first that of {@link #acl}. */
     public List<Id> ids() {
-        return secrets().map(EnsembleConnection::digest).toList();
+        return secrets().map(digest::id).toList();
     }
 
     private Stream<String> secrets() {
@@ -115,7 +125,7 @@ public final class EnsembleConnection implements AutoCloseable {
 
     /** As {@link #acl} for the cluster's znodes; open for those above its namespace. */
     public List<ACL> aclFor(String path) {
-        return new NamespaceAcl(config.namespace(), acl).getAclForPath(path);
+        return new NamespaceAcl().getAclForPath(path);
     }
 
     /** Whether it is right now; for people, as it may have changed on return. */
@@ -249,15 +259,16 @@ public final class EnsembleConnection implements AutoCloseable {
     }
 
     /** What lies above this cluster's namespace is shared with other clusters and other secrets. */
-    private record NamespaceAcl(String namespace, List<ACL> own) implements ACLProvider {
+    private final class NamespaceAcl implements ACLProvider {
         @Override
         public List<ACL> getDefaultAcl() {
-            return own;
+            return acl();
         }
 
         @Override
         public List<ACL> getAclForPath(String path) {
-            return path.equals(namespace) || path.startsWith(namespace + "/") ? own : ZooDefs.Ids.OPEN_ACL_UNSAFE;
+            String namespace = config.namespace();
+            return path.equals(namespace) || path.startsWith(namespace + "/") ? acl() : ZooDefs.Ids.OPEN_ACL_UNSAFE;
         }
     }
 
@@ -272,14 +283,6 @@ public final class EnsembleConnection implements AutoCloseable {
     }
 
     static String credentials(String secret) {
-        return "parley:" + secret;
-    }
-
-    private static Id digest(String secret) {
-        try {
-            return new Id("digest", DigestAuthenticationProvider.generateDigest(credentials(secret)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("this Java has no SHA-1", impossible);
-        }
+        return PasswordDigest.USER_PREFIX + secret;
     }
 }

@@ -13,6 +13,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZKUtil;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.slf4j.Logger;
@@ -210,6 +211,9 @@ public final class LogFormation {
         private Optional<UUID> inUse(ZooKeeper zooKeeper, Stat stat) throws KeeperException, InterruptedException {
             try {
                 byte[] data = zooKeeper.getData(logs, false, stat);
+                if (connection.isExternal()) {
+                    connection.adoptDigestOf(zooKeeper.getACL(logs, null));
+                }
                 return data == null || data.length == 0
                         ? Optional.empty()
                         : Optional.of(UUID.fromString(new String(data, java.nio.charset.StandardCharsets.US_ASCII)));
@@ -219,7 +223,36 @@ public final class LogFormation {
         }
 
         private void createParents(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+            if (connection.isExternal()) {
+                learnDigest(zooKeeper, logs);
+            }
             createMissing(zooKeeper, logs);
+        }
+
+        /**
+         * Lets the servers write an ACL for this session, to see how they hash passwords. The ephemeral znode for that is a sibling of
+         * the first znode that has to be created, so it needs no further permission.
+         */
+        private void learnDigest(ZooKeeper zooKeeper, String path) throws KeeperException, InterruptedException {
+            String trial;
+            try {
+                trial = zooKeeper.create(
+                        path + "-trial-", new byte[0], ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL_SEQUENTIAL);
+            } catch (KeeperException.NoNodeException noParent) {
+                learnDigest(zooKeeper, ZKPaths.getPathAndNode(path).getPath());
+                return;
+            } catch (KeeperException.NoAuthException refused) {
+                throw UnmetRequirement.permissionToCreate(path);
+            }
+            boolean isKnown = connection.adoptDigestOf(zooKeeper.getACL(trial, null));
+            try {
+                zooKeeper.delete(trial, -1);
+            } catch (KeeperException.NoAuthException createOnly) {
+                LOG.debug("event=trial_left_to_the_session path={}", trial);
+            }
+            if (!isKnown) {
+                throw UnmetRequirement.digestAlgorithm();
+            }
         }
 
         /** Works upwards, because ZooKeeper checks the permission to create a znode before it checks whether the znode exists. */

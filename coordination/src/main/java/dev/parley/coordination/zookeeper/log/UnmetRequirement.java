@@ -24,6 +24,11 @@ final class UnmetRequirement extends KeeperException {
         return new UnmetRequirement(Code.UNIMPLEMENTED, "the server is too old; ZooKeeper 3.6 or newer is needed");
     }
 
+    static UnmetRequirement digestAlgorithm() {
+        return new UnmetRequirement(
+                Code.INVALIDACL, "the servers hash passwords with a digestAlg that this node's Java does not have");
+    }
+
     @Override
     public String getMessage() {
         return message;

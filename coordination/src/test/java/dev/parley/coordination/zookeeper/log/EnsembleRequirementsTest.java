@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.coordination.zookeeper.connection.ConnectionConfig;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.coordination.zookeeper.connection.SecretExchange;
 import dev.parley.coordination.zookeeper.log.LogFormation.Formed;
 import dev.parley.store.log.LogIndex;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,8 @@ import java.util.UUID;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.server.RequestRecord;
@@ -108,5 +114,43 @@ final class EnsembleRequirementsTest {
         assertRefused("3.6 or newer", LogFormation.refound(node, new UUID(1, 1), new LogIndex(5)));
         assertRefused("3.6 or newer", LogFormation.foundBehind(node, new UUID(1, 1), new LogIndex(5), () -> true));
         assertEquals(List.of("zookeeper"), server.getZKDatabase().getChildren("/", null, null));
+    }
+
+    @Test
+    void aclsUseTheDigestAlgorithmOfTheServers() throws Exception {
+        start(new ScriptedServer(storage) {
+            @Override
+            public void processPacket(ServerCnxn client, RequestHeader header, RequestRecord request)
+                    throws IOException {
+                if (header.getType() == OpCode.auth) {
+                    client.addAuthInfo(sha256(request.readRecord(AuthPacket::new).getAuth()));
+                    client.sendResponse(new ReplyHeader(header.getXid(), 0, Code.OK.intValue()), null, "");
+                } else {
+                    super.processPacket(client, header, request);
+                }
+            }
+        });
+        EnsembleConnection founder = connect("/parley/test", "old");
+        UUID log = assertInstanceOf(Formed.Founded.class, form(founder)).log();
+        assertEquals(List.of("parley", "zookeeper"), sortedChildren(founder, "/"));
+
+        EnsembleConnection exchanging = connect("/parley/test", "new", "old");
+        assertEquals(new Formed.Found(log), form(exchanging));
+        assertTrue(SecretExchange.handOver(exchanging, false));
+        assertEquals(new Formed.Found(log), form(connect("/parley/test", "new")));
+        assertRefused("NOAUTH", form(founder));
+    }
+
+    private static List<String> sortedChildren(EnsembleConnection connection, String path) throws Exception {
+        return connection.curator().getChildren().forPath(path).stream().sorted().toList();
+    }
+
+    private static Id sha256(byte[] credentials) throws IOException {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(credentials);
+            return new Id("digest", "parley:" + Base64.getEncoder().encodeToString(hash));
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IOException(missing);
+        }
     }
 }
