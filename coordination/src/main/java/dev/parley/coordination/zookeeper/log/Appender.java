@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
@@ -38,6 +39,7 @@ final class Appender {
 
     private final LogContext context;
     private final LongConsumer onStored;
+    private final IntConsumer onQuotaExceeded;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
 
     private final List<Id> ids;
@@ -55,10 +57,12 @@ final class Appender {
     /**
      * @param ids as which the sessions authenticate
      * @param onStored told the index of each entry stored
+     * @param onQuotaExceeded told the size of a znode that ZooKeeper's hard quota refused; it must end the current link
      */
-    Appender(LogContext context, List<Id> ids, LongConsumer onStored) {
+    Appender(LogContext context, List<Id> ids, LongConsumer onStored, IntConsumer onQuotaExceeded) {
         this.context = context;
         this.onStored = onStored;
+        this.onQuotaExceeded = onQuotaExceeded;
         this.ids = ids;
     }
 
@@ -114,10 +118,11 @@ final class Appender {
                         entry.unsafeArray(),
                         context.acl(),
                         CreateMode.PERSISTENT_SEQUENTIAL));
-        link.submit(ids, append, outcome -> context.run(() -> answered(link, ticket, target, targetBase, outcome)));
+        int bytes = entry.size();
+        link.submit(ids, append, outcome -> context.run(() -> answered(link, ticket, bytes, target, targetBase, outcome)));
     }
 
-    private void answered(LogConnection link, long ticket, long target, long targetBase, Outcome outcome) {
+    private void answered(LogConnection link, long ticket, int bytes, long target, long targetBase, Outcome outcome) {
         if (!inFlight.remove(ticket)) {
             return; // it was reported as lost when its link ended
         }
@@ -132,6 +137,10 @@ final class Appender {
             case NOAUTH -> {
                 context.emit(new LogEvent.AppendRefused(ticket));
                 context.broken("no-access", "the ensemble refuses this cluster's secret");
+            }
+            case QUOTAEXCEEDED -> {
+                context.emit(new LogEvent.AppendRefused(ticket));
+                onQuotaExceeded.accept(bytes);
             }
             default -> context.emit(new LogEvent.AppendLost(ticket));
         }
@@ -237,11 +246,12 @@ final class Appender {
 
     private void openNext(LogConnection link, RootRecord root, int rootVersion, long creates) {
         RootRecord next = root.next(creates);
+        byte[] opened = new SegmentRecord(next.base(), false).encode();
         List<Op> open = List.of(
                 Op.setData(context.paths().root(), next.encode(), rootVersion),
                 Op.create(
                         context.paths().segment(next.segment()),
-                        new SegmentRecord(next.base(), false).encode(),
+                        opened,
                         context.acl(),
                         CreateMode.PERSISTENT));
         link.handle()
@@ -251,6 +261,9 @@ final class Appender {
                             Code code = LogContext.code(rc);
                             if (code == Code.OK) {
                                 adopt(next);
+                            } else if (code == Code.QUOTAEXCEEDED) {
+                                rollAttempts = 0;
+                                onQuotaExceeded.accept(opened.length);
                             } else if (code != Code.CONNECTIONLOSS && code != Code.SESSIONEXPIRED) {
                                 rollAgain(link, rc); // somebody else was first
                             }

@@ -74,6 +74,8 @@ public final class EntrySizeProbe {
         } catch (KeeperException.ConnectionLossException broken) {
             LOG.atInfo().addKeyValue("bytes", bytes).log("ZooKeeper takes no entry of this size");
             return false;
+        } catch (KeeperException.QuotaExceededException full) {
+            return true; // the server has read the request
         } catch (KeeperException.NoAuthException refused) {
             throw new IllegalStateException("the ensemble does not let this cluster write at " + path, refused);
         } catch (KeeperException unanswered) {

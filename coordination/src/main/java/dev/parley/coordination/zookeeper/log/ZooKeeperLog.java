@@ -34,6 +34,7 @@ public final class ZooKeeperLog implements ReplicatedLog {
     private final EntryReader reader;
     private final PositionVerifier verifier;
     private final Collector collector;
+    private final QuotaWait quotaWait;
     private final Optional<ReadIndexService> readIndexes;
     private final SessionListener sessions = new Sessions();
 
@@ -51,8 +52,9 @@ public final class ZooKeeperLog implements ReplicatedLog {
         this.context = new LogContext(new LogPaths(connection.path("/log"), id), connection.acl(), config, listener);
         SegmentLoader loader = new SegmentLoader(context);
         this.reader = new EntryReader(context, loader);
-        this.appender = new Appender(context, connection.ids(), reader::exists);
+        this.appender = new Appender(context, connection.ids(), reader::exists, this::onQuotaExceeded);
         this.verifier = new PositionVerifier(context, loader);
+        this.quotaWait = new QuotaWait(context);
         this.collector = new Collector(context.paths());
     }
 
@@ -155,6 +157,7 @@ public final class ZooKeeperLog implements ReplicatedLog {
         if (context.isClosed()) {
             return;
         }
+        quotaWait.cancel();
         context.setLink(Optional.of(link));
         if (!link.watch(context.paths().root(), event -> context.run(link, () -> onWatch(event)))
                 && watching != link.handle()) {
@@ -165,6 +168,26 @@ public final class ZooKeeperLog implements ReplicatedLog {
     }
 
     private void onDisconnected() {
+        quotaWait.cancel();
+        collector.disconnected();
+        suspend();
+    }
+
+    /**
+     * No later entry of this node can be applied before the refused one, so the log is as good as out of reach. The replica then refuses
+     * requests instead of letting them time out. The collector goes on, because deleting makes room.
+     */
+    private void onQuotaExceeded(int bytes) {
+        context.link().ifPresent(link -> {
+            suspend();
+            quotaWait.begin(
+                    link.handle(),
+                    bytes,
+                    () -> onConnected(new LogConnection(link.handle(), link.session(), connection.serving())));
+        });
+    }
+
+    private void suspend() {
         if (context.link().isEmpty()) {
             return;
         }
@@ -173,7 +196,6 @@ public final class ZooKeeperLog implements ReplicatedLog {
         appender.disconnected();
         reader.disconnected();
         verifier.disconnected();
-        collector.disconnected();
         context.emit(new LogEvent.Suspended());
     }
 
