@@ -70,7 +70,8 @@ final class ReplicaCore {
         session = new SessionState(config.timing().absenceGrace().toNanos(), startNanos);
         queue = new ProposeQueue(bounds, log.entryBytesMax(), store, quota);
         pipeline = new Pipeline(log, barriers, config.pipeline(), config.node(), ids.get());
-        sender = new BatchSender(queue, pipeline, barriers, config.pipeline().batchBytesMax());
+        int batchBytesMax = Math.min(config.pipeline().batchBytesMax(), log.entryBytesMax());
+        sender = new BatchSender(queue, pipeline, barriers, batchBytesMax);
         poller = new LogPoller(log);
         applier = new Applier(store, machine);
         changes = new ChangeHub(bounds.interestsMax(), store.position().revision());

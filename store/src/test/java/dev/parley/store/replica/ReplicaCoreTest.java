@@ -62,6 +62,28 @@ final class ReplicaCoreTest {
     }
 
     @Test
+    void aBatchIsNeverLargerThanTheLogAccepts() {
+        var largerThanTheLog = new ReplicaConfig.Pipelining(1, 16, 1, 4 << 20);
+        HandDriven node = HandDriven.start(new ReplicaConfig(
+                CONFIG.node(),
+                CONFIG.url(),
+                largerThanTheLog,
+                CONFIG.waiting(),
+                CONFIG.logBytesMax(),
+                CONFIG.timing(),
+                CONFIG.history(),
+                CONFIG.expectedNodes()));
+        List<Promise<Result>> all = new ArrayList<>();
+
+        for (int i = 0; i < 8; i++) {
+            all.add(node.submit(HandDriven.put("k" + i, "x".repeat(300_000)), HandDriven.PATIENCE));
+        }
+        node.until(() -> all.stream().allMatch(Promise::isKept));
+
+        all.forEach(result -> assertInstanceOf(Result.Decided.class, result.get()));
+    }
+
+    @Test
     void whatGathersWhileThePipelineIsFullGoesOutAsOneBatch() {
         HandDriven node = HandDriven.start();
         node.weather.delay = Duration.ofMillis(50);
