@@ -25,6 +25,9 @@ public final class EntrySizeProbe {
 
     private static final int[] SIZES = {ENTRY_BYTES_WANTED, 768 << 10, 512 << 10, 256 << 10, 128 << 10, 32 << 10};
 
+    /** Packet sizes above ZooKeeper's default, up to that of the embedded servers, which a node that has joined uses as external ones. */
+    private static final int[] LARGER_PACKETS = {2 << 20, 4 << 20, JvmSettings.PACKET_BYTES_MAX};
+
     /** For each size. */
     private static final int ATTEMPTS = 2;
 
@@ -43,8 +46,42 @@ public final class EntrySizeProbe {
         return switch (ensemble) {
             case Ensemble.Embedded embedded ->
                 OptionalInt.of(JvmSettings.PACKET_BYTES_MAX - JvmSettings.PACKET_OVERHEAD_BYTES);
-            case Ensemble.External external -> tryAll(external, config, probe);
+            case Ensemble.External external -> {
+                OptionalInt bytes = tryAll(external, config, probe);
+                yield bytes.equals(OptionalInt.of(ENTRY_BYTES_WANTED)) ? tryLarger(external, config, probe) : bytes;
+            }
         };
+    }
+
+    /** Goes upwards, so that a server with the default limit sees only one size that it does not accept. */
+    private static OptionalInt tryLarger(Ensemble ensemble, ConnectionConfig config, UUID probe) {
+        int accepted = 0;
+        for (int attempt = 0; attempt < ATTEMPTS && accepted < LARGER_PACKETS.length; attempt++) {
+            try (EnsembleConnection connection = EnsembleConnection.open(ensemble, config)) {
+                if (!connection.awaitConnected(CONNECT_MILLIS_MAX)) {
+                    return OptionalInt.empty();
+                }
+                while (accepted < LARGER_PACKETS.length && receives(connection, probe, LARGER_PACKETS[accepted])) {
+                    accepted++;
+                }
+            } catch (KeeperException unanswered) {
+                return OptionalInt.empty();
+            }
+        }
+        return OptionalInt.of(
+                accepted == 0 ? ENTRY_BYTES_WANTED : LARGER_PACKETS[accepted - 1] - JvmSettings.PACKET_OVERHEAD_BYTES);
+    }
+
+    /** Writes to a znode that does not exist, so that the servers do not store megabytes at every start of a node. */
+    private static boolean receives(EnsembleConnection connection, UUID probe, int packetBytes) throws KeeperException {
+        int bytes = packetBytes - JvmSettings.PACKET_OVERHEAD_BYTES / 2;
+        return arrives(connection, bytes, zooKeeper -> {
+            try {
+                zooKeeper.setData(connection.path("/probe-" + probe), new byte[bytes], -1);
+            } catch (KeeperException.NoNodeException expected) {
+                LOG.trace("event=probe_received bytes={}", bytes);
+            }
+        });
     }
 
     private static OptionalInt tryAll(Ensemble ensemble, ConnectionConfig config, UUID probe) {
@@ -65,11 +102,22 @@ public final class EntrySizeProbe {
         return OptionalInt.empty();
     }
 
-    /** @return false when the connection broke */
     private static boolean takes(EnsembleConnection connection, String path, int bytes) throws KeeperException {
+        // The znode goes with the connection.
+        return arrives(
+                connection,
+                bytes,
+                zooKeeper -> zooKeeper.create(path, new byte[bytes], connection.acl(), CreateMode.EPHEMERAL));
+    }
+
+    private interface SizedRequest {
+        void send(ZooKeeper zooKeeper) throws KeeperException, InterruptedException;
+    }
+
+    /** @return false when the connection broke */
+    private static boolean arrives(EnsembleConnection connection, int bytes, SizedRequest request) throws KeeperException {
         try {
-            ZooKeeper zooKeeper = connection.curator().getZookeeperClient().getZooKeeper();
-            zooKeeper.create(path, new byte[bytes], connection.acl(), CreateMode.EPHEMERAL); // goes with the connection
+            request.send(connection.curator().getZookeeperClient().getZooKeeper());
             return true;
         } catch (KeeperException.ConnectionLossException broken) {
             LOG.atInfo().addKeyValue("bytes", bytes).log("ZooKeeper takes no entry of this size");
@@ -77,7 +125,7 @@ public final class EntrySizeProbe {
         } catch (KeeperException.QuotaExceededException full) {
             return true; // the server has read the request
         } catch (KeeperException.NoAuthException refused) {
-            throw new IllegalStateException("the ensemble does not let this cluster write at " + path, refused);
+            throw new IllegalStateException("the ensemble does not let this cluster write at " + connection.path(""), refused);
         } catch (KeeperException unanswered) {
             throw unanswered;
         } catch (InterruptedException interrupted) {

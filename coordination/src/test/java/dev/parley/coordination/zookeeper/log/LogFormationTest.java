@@ -178,7 +178,7 @@ final class LogFormationTest {
         try (TcpProxy proxy = TcpProxy.to(server.clientPort())) {
             proxy.cutAfter(500_000);
             assertEquals(
-                    OptionalInt.of(EntrySizeProbe.ENTRY_BYTES_WANTED),
+                    OptionalInt.of(JvmSettings.PACKET_BYTES_MAX - JvmSettings.PACKET_OVERHEAD_BYTES),
                     EntrySizeProbe.largestEntryBytes(
                             new Ensemble.External(proxy.connectString()), TestConnections.CONFIG, new UUID(0, 3)));
         }
@@ -192,7 +192,7 @@ final class LogFormationTest {
                 EntrySizeProbe.largestEntryBytes(
                         new Ensemble.Embedded(server), TestConnections.CONFIG, new UUID(0, 1)));
         assertEquals(
-                OptionalInt.of(EntrySizeProbe.ENTRY_BYTES_WANTED),
+                OptionalInt.of(JvmSettings.PACKET_BYTES_MAX - JvmSettings.PACKET_OVERHEAD_BYTES),
                 EntrySizeProbe.largestEntryBytes(
                         new Ensemble.External(server.connectString()), TestConnections.CONFIG, new UUID(0, 2)));
     }
