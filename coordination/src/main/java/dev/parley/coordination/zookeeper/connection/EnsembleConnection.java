@@ -64,7 +64,7 @@ public final class EnsembleConnection implements AutoCloseable {
                 .dontUseContainerParents()
                 .aclProvider(new NamespaceAcl())
                 .zookeeperFactory(new HandleFactory())
-                .zkClientConfig(clientConfig(config))
+                .zkClientConfig(clientConfig(ensemble, config))
                 .build();
     }
 
@@ -186,7 +186,7 @@ public final class EnsembleConnection implements AutoCloseable {
             switch (event.getState()) {
                 case SyncConnected -> becomeConnected(handle.zooKeeper());
                 case Disconnected, Expired, Closed, AuthFailed -> becomeDisconnected();
-                default -> {} // read-only and SASL are not used
+                default -> {} // read-only mode is not used, and a login that succeeds changes nothing
             }
         }
     }
@@ -228,7 +228,7 @@ public final class EnsembleConnection implements AutoCloseable {
                 String connectString, int sessionTimeoutMillis, Watcher curatorWatcher, boolean canBeReadOnly)
                 throws Exception {
             return newZooKeeper(
-                    connectString, sessionTimeoutMillis, curatorWatcher, canBeReadOnly, clientConfig(config));
+                    connectString, sessionTimeoutMillis, curatorWatcher, canBeReadOnly, clientConfig(ensemble, config));
         }
 
         @Override
@@ -272,13 +272,11 @@ public final class EnsembleConnection implements AutoCloseable {
         }
     }
 
-    private static ZKClientConfig clientConfig(ConnectionConfig connection) {
+    private static ZKClientConfig clientConfig(Ensemble ensemble, ConnectionConfig connection) {
         ZKClientConfig config = new ZKClientConfig();
         connection.tls().forEach(config::setProperty);
         config.setProperty(ZKClientConfig.JUTE_MAXBUFFER, Integer.toString(JvmSettings.PACKET_BYTES_MAX));
-        // Without a login configuration SASL cannot succeed, and trying costs time at every start.
-        boolean login = System.getProperty("java.security.auth.login.config") != null;
-        config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, Boolean.toString(login));
+        SaslLogin.configure(config, ensemble);
         return config;
     }
 

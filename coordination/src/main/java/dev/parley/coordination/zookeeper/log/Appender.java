@@ -119,7 +119,8 @@ final class Appender {
                         context.acl(),
                         CreateMode.PERSISTENT_SEQUENTIAL));
         int bytes = entry.size();
-        link.submit(ids, append, outcome -> context.run(() -> answered(link, ticket, bytes, target, targetBase, outcome)));
+        link.submit(
+                ids, append, outcome -> context.run(() -> answered(link, ticket, bytes, target, targetBase, outcome)));
     }
 
     private void answered(LogConnection link, long ticket, int bytes, long target, long targetBase, Outcome outcome) {
@@ -249,11 +250,7 @@ final class Appender {
         byte[] opened = new SegmentRecord(next.base(), false).encode();
         List<Op> open = List.of(
                 Op.setData(context.paths().root(), next.encode(), rootVersion),
-                Op.create(
-                        context.paths().segment(next.segment()),
-                        opened,
-                        context.acl(),
-                        CreateMode.PERSISTENT));
+                Op.create(context.paths().segment(next.segment()), opened, context.acl(), CreateMode.PERSISTENT));
         link.handle()
                 .multi(
                         open,

@@ -115,7 +115,8 @@ public final class EntrySizeProbe {
     }
 
     /** @return false when the connection broke */
-    private static boolean arrives(EnsembleConnection connection, int bytes, SizedRequest request) throws KeeperException {
+    private static boolean arrives(EnsembleConnection connection, int bytes, SizedRequest request)
+            throws KeeperException {
         try {
             request.send(connection.curator().getZookeeperClient().getZooKeeper());
             return true;
@@ -125,7 +126,8 @@ public final class EntrySizeProbe {
         } catch (KeeperException.QuotaExceededException full) {
             return true; // the server has read the request
         } catch (KeeperException.NoAuthException refused) {
-            throw new IllegalStateException("the ensemble does not let this cluster write at " + connection.path(""), refused);
+            throw new IllegalStateException(
+                    "the ensemble does not let this cluster write at " + connection.path(""), refused);
         } catch (KeeperException unanswered) {
             throw unanswered;
         } catch (InterruptedException interrupted) {

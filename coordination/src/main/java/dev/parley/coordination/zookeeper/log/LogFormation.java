@@ -298,6 +298,9 @@ public final class LogFormation {
                     zooKeeper.getEphemerals(logs);
                 } catch (KeeperException.UnimplementedException tooOld) {
                     throw UnmetRequirement.version();
+                } catch (KeeperException.SessionClosedRequireAuthException
+                        | KeeperException.AuthFailedException refused) {
+                    throw UnmetRequirement.login();
                 }
             }
             return zooKeeper;

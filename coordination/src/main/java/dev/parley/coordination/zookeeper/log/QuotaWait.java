@@ -28,7 +28,8 @@ final class QuotaWait {
         LOG.atError()
                 .addKeyValue("path", context.paths().root())
                 .addKeyValue("bytes", bytes)
-                .log("ZooKeeper's hard quota refuses the log's next entry; this node is not ready until the quota has room");
+                .log(
+                        "ZooKeeper's hard quota refuses the log's next entry; this node is not ready until the quota has room");
         tryLater(handle, bytes, generation, onRoom);
     }
 

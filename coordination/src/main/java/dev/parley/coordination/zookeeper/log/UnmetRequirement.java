@@ -29,6 +29,13 @@ final class UnmetRequirement extends KeeperException {
                 Code.INVALIDACL, "the servers hash passwords with a digestAlg that this node's Java does not have");
     }
 
+    static UnmetRequirement login() {
+        return new UnmetRequirement(
+                Code.AUTHFAILED,
+                "the servers require a SASL login, or have refused this node's; name a JAAS file with"
+                        + " -Djava.security.auth.login.config in PARLEY_JAVA_OPTIONS");
+    }
+
     @Override
     public String getMessage() {
         return message;

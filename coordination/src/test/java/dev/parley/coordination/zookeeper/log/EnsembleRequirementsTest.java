@@ -123,7 +123,8 @@ final class EnsembleRequirementsTest {
             public void processPacket(ServerCnxn client, RequestHeader header, RequestRecord request)
                     throws IOException {
                 if (header.getType() == OpCode.auth) {
-                    client.addAuthInfo(sha256(request.readRecord(AuthPacket::new).getAuth()));
+                    client.addAuthInfo(
+                            sha256(request.readRecord(AuthPacket::new).getAuth()));
                     client.sendResponse(new ReplyHeader(header.getXid(), 0, Code.OK.intValue()), null, "");
                 } else {
                     super.processPacket(client, header, request);
@@ -142,7 +143,9 @@ final class EnsembleRequirementsTest {
     }
 
     private static List<String> sortedChildren(EnsembleConnection connection, String path) throws Exception {
-        return connection.curator().getChildren().forPath(path).stream().sorted().toList();
+        return connection.curator().getChildren().forPath(path).stream()
+                .sorted()
+                .toList();
     }
 
     private static Id sha256(byte[] credentials) throws IOException {
@@ -152,5 +155,22 @@ final class EnsembleRequirementsTest {
         } catch (NoSuchAlgorithmException missing) {
             throw new IOException(missing);
         }
+    }
+
+    @Test
+    void aRequiredLoginIsNamed() throws Exception {
+        start(new ScriptedServer(storage) {
+            @Override
+            public void processPacket(ServerCnxn client, RequestHeader header, RequestRecord request)
+                    throws IOException {
+                int refused = Code.SESSIONCLOSEDREQUIRESASLAUTH.intValue();
+                if (header.getType() == OpCode.auth || header.getType() == OpCode.ping) {
+                    super.processPacket(client, header, request);
+                } else {
+                    client.sendResponse(new ReplyHeader(header.getXid(), 0, refused), null, "");
+                }
+            }
+        });
+        assertRefused("require a SASL login", form(connect("/parley/test", "secret")));
     }
 }

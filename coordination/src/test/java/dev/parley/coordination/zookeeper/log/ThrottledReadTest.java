@@ -46,7 +46,8 @@ final class ThrottledReadTest {
         try (var reader = new RecordedLog(address, CONFIG)) {
             reader.next(LogEvent.Connected.class);
             for (int type : new int[] {OpCode.getChildren, OpCode.getData}) {
-                server.throttle(request -> ScriptedServer.is(request, type, type == OpCode.getData ? "/0000000000" : ""));
+                server.throttle(
+                        request -> ScriptedServer.is(request, type, type == OpCode.getData ? "/0000000000" : ""));
                 assertInstanceOf(LogEvent.ReadFailed.class, reader.read(1));
                 assertInstanceOf(LogEvent.ReadFailed.class, reader.verify(1, stamp));
             }

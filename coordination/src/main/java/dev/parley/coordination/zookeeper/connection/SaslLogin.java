@@ -1,0 +1,46 @@
+package dev.parley.coordination.zookeeper.connection;
+
+import java.util.Arrays;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.X509Util;
+import org.apache.zookeeper.server.auth.DigestLoginModule;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The SASL login of ZooKeeper's client, which the operator describes in a JAAS file. */
+final class SaslLogin {
+    private static final Logger LOG = LoggerFactory.getLogger(SaslLogin.class);
+    private static final String FILE_PROPERTY = "java.security.auth.login.config";
+
+    private SaslLogin() {}
+
+    static void configure(ZKClientConfig client, Ensemble ensemble) {
+        // Without a login configuration SASL cannot succeed, and trying costs time at every start.
+        boolean hasFile = System.getProperty(FILE_PROPERTY) != null;
+        client.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, Boolean.toString(hasFile));
+        if (hasFile && ensemble instanceof Ensemble.External) {
+            try {
+                allowPassword(client, Configuration.getConfiguration());
+            } catch (SecurityException unreadable) {
+                LOG.atWarn().addKeyValue("why", unreadable.getMessage()).log("could not read the JAAS file");
+            }
+        }
+    }
+
+    /**
+     * ZooKeeper's client is in FIPS mode by default, and then skips a login with a password. An operator who configures such a login
+     * wants it used, unless the operator has also chosen the mode.
+     */
+    static void allowPassword(ZKClientConfig client, Configuration logins) {
+        AppConfigurationEntry[] modules = logins.getAppConfigurationEntry(client.getProperty(
+                ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, ZKClientConfig.LOGIN_CONTEXT_NAME_KEY_DEFAULT));
+        boolean usesPassword = modules != null
+                && Arrays.stream(modules)
+                        .anyMatch(module -> module.getLoginModuleName().equals(DigestLoginModule.class.getName()));
+        if (usesPassword && client.getProperty(X509Util.FIPS_MODE_PROPERTY) == null) {
+            client.setProperty(X509Util.FIPS_MODE_PROPERTY, "false");
+        }
+    }
+}
