@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class LogFormation {
     private static final Logger LOG = LoggerFactory.getLogger(LogFormation.class);
     private static final int ATTEMPTS_MAX = 20;
+    private static final int CHECK_ATTEMPTS_MAX = 3;
     private static final int BATCH_DELETES = 100;
 
     private LogFormation() {}
@@ -293,17 +294,26 @@ public final class LogFormation {
         private ZooKeeper checkedHandle() throws KeeperException, InterruptedException {
             ZooKeeper zooKeeper = handle();
             if (connection.isExternal()) {
-                try {
-                    // This request came with 3.6, like the persistent watches that the log needs, and has no effect.
-                    zooKeeper.getEphemerals(logs);
-                } catch (KeeperException.UnimplementedException tooOld) {
-                    throw UnmetRequirement.version();
-                } catch (KeeperException.SessionClosedRequireAuthException
-                        | KeeperException.AuthFailedException refused) {
-                    throw UnmetRequirement.login();
-                }
+                checkServer(zooKeeper, CHECK_ATTEMPTS_MAX);
             }
             return zooKeeper;
+        }
+
+        private void checkServer(ZooKeeper zooKeeper, int attemptsLeft) throws KeeperException, InterruptedException {
+            try {
+                // This request came with 3.6, like the persistent watches that the log needs, and has no effect.
+                zooKeeper.getEphemerals(logs);
+            } catch (KeeperException.UnimplementedException tooOld) {
+                throw UnmetRequirement.version();
+            } catch (KeeperException.SessionClosedRequireAuthException | KeeperException.AuthFailedException refused) {
+                throw UnmetRequirement.login();
+            } catch (KeeperException.ConnectionLossException closed) {
+                // A server closes the connection after each refusal, which must not hide the reason from the next check.
+                if (attemptsLeft == 1) {
+                    throw closed;
+                }
+                checkServer(zooKeeper, attemptsLeft - 1);
+            }
         }
 
         private ZooKeeper handle() throws KeeperException, InterruptedException {

@@ -104,6 +104,7 @@ final class EnsembleRequirementsTest {
                     throws IOException {
                 if (header.getType() > OpCode.sasl) { // 3.5 knows no higher operation
                     client.sendResponse(new ReplyHeader(header.getXid(), 0, Code.UNIMPLEMENTED.intValue()), null, "");
+                    client.sendCloseSession();
                 } else {
                     super.processPacket(client, header, request);
                 }
