@@ -308,7 +308,8 @@ public final class LogFormation {
             } catch (KeeperException.SessionClosedRequireAuthException | KeeperException.AuthFailedException refused) {
                 throw UnmetRequirement.login();
             } catch (KeeperException.ConnectionLossException closed) {
-                // A server closes the connection after each refusal, which must not hide the reason from the next check.
+                // A server closes the connection after each refusal, which must not hide the reason from the next
+                // check.
                 if (attemptsLeft == 1) {
                     throw closed;
                 }
