@@ -279,6 +279,12 @@ cluster:
     {id: deleteHook, does: Remove a hook, ask: /v1/hooks/pager, query: [timeout], 204: none}
   DELETE /v1/members/<id>:
     {id: removeMember, does: Remove a node that will not return, ask: /v1/members/n2, query: [timeout], 204: none}
+  POST /v1/members/<id>:promote:
+    {id: promoteMember, does: Give a node a vote in the embedded ZooKeeper, ask: "/v1/members/n1:promote", query: [timeout], 204: none}
+  POST /v1/members/<id>:demote:
+    {id: demoteMember, does: Take the vote of a node away, ask: "/v1/members/n1:demote", query: [timeout], 204: none}
+  POST /v1/members/<id>:replace:
+    {id: replaceVoter, does: Move a vote to another node, ask: "/v1/members/n2:replace?by=n1", query: [by, timeout], 204: none}
   POST /v1/members/<id>:drain:
     {id: drainMember, does: Prepare a node for its stop, ask: "/v1/members/n1:drain", 202: Draining}
   POST /v1/members/self:drain:

@@ -31,6 +31,7 @@ parameters:
   as: [text, "The form of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, All values in Base64]
   before: [text, "Where to go on: next of the previous page, or a position"]
+  by: [text, The member that gets the vote]
   category: [text, Only events of this category]
   client: [text, The name of a client]
   comment: [text, Why]

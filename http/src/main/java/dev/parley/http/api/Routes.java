@@ -28,6 +28,7 @@ import dev.parley.http.api.cluster.QueueResource;
 import dev.parley.http.api.cluster.SnapshotResource;
 import dev.parley.http.api.cluster.StatusResource;
 import dev.parley.http.api.cluster.SystemResource;
+import dev.parley.http.api.cluster.VoterResource;
 import dev.parley.http.api.config.ApplicationReads;
 import dev.parley.http.api.config.ConfigAckResource;
 import dev.parley.http.api.config.ConfigAppListResource;
@@ -177,6 +178,7 @@ public final class Routes {
                         ofThisNode,
                         peers,
                         node.internal().secret()),
+                new VoterResource(replica, node.facts()),
                 memberResource,
                 new LeaderResource(replica, board),
                 new EventsResource(board.events(), stopping, nanos),

@@ -5,6 +5,7 @@ import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,22 +15,32 @@ import picocli.CommandLine.Spec;
 
 /** {@code parley members}: the registered nodes. */
 final class MembersCommands {
+    /** A promotion includes copying ZooKeeper's data, which can take longer than the API's default. */
+    private static final String TIMEOUT = "timeout=60s";
+
     private MembersCommands() {}
 
     static CommandLine line(Terminal terminal) {
         return new CommandLine(new Group())
                 .addSubcommand("list", new ListMembers(terminal))
+                .addSubcommand("promote", new Promote(terminal))
+                .addSubcommand("demote", new Demote(terminal))
+                .addSubcommand("replace", new Replace(terminal))
                 .addSubcommand("remove", new Remove(terminal));
     }
 
-    @Command(name = "members", description = "Lists and removes registered nodes.", synopsisSubcommandLabel = "COMMAND")
+    @Command(
+            name = "members",
+            description = "Lists and removes registered nodes, and changes which of them vote.",
+            synopsisSubcommandLabel = "COMMAND")
     static final class Group implements Runnable {
         @Spec
         CommandSpec spec = CommandSpec.create();
 
         @Override
         public void run() {
-            throw new ParameterException(spec.commandLine(), "a command is missing: list or remove");
+            throw new ParameterException(
+                    spec.commandLine(), "a command is missing: list, promote, demote, replace or remove");
         }
     }
 
@@ -41,7 +52,8 @@ final class MembersCommands {
 
         @Override
         public void run() {
-            Listing members = Listing.table(ListMembers::line, "id", "state", "version", "applied_revision", "url");
+            Listing members =
+                    Listing.table(ListMembers::line, "id", "state", "version", "applied_revision", "url", "voter");
             print(get("/v1/members?all=true"), "members", members);
         }
 
@@ -51,6 +63,66 @@ final class MembersCommands {
                     member.path("id").asText(),
                     member.path("state").asText("-"),
                     member.path("url").asText());
+        }
+    }
+
+    @Command(name = "promote", description = "Gives a node a vote in the embedded ZooKeeper, once it has caught up.")
+    static final class Promote extends AskingCommand {
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Promote(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            ask("POST", "/v1/members/" + Endpoint.encode(id) + ":promote?" + TIMEOUT, new byte[0], Map.of());
+            print(Endpoint.JSON.createObjectNode().put("promoted", id), "promoted " + id);
+        }
+    }
+
+    @Command(name = "demote", description = "Takes the vote of a node away. The node continues to serve.")
+    static final class Demote extends AskingCommand {
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Demote(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            ask("POST", "/v1/members/" + Endpoint.encode(id) + ":demote?" + TIMEOUT, new byte[0], Map.of());
+            print(Endpoint.JSON.createObjectNode().put("demoted", id), "demoted " + id);
+        }
+    }
+
+    @Command(
+            name = "replace",
+            description = "Moves the vote of one node, which may be down, to another node in one step.")
+    static final class Replace extends AskingCommand {
+        @Parameters(index = "0", paramLabel = "<old>")
+        String former = "";
+
+        @Parameters(index = "1", paramLabel = "<new>")
+        String successor = "";
+
+        Replace(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            ask(
+                    "POST",
+                    "/v1/members/" + Endpoint.encode(former) + ":replace?" + TIMEOUT + "&by="
+                            + Endpoint.encode(successor),
+                    new byte[0],
+                    Map.of());
+            print(
+                    Endpoint.JSON.createObjectNode().put("demoted", former).put("promoted", successor),
+                    "replaced " + former + " by " + successor);
         }
     }
 

@@ -69,6 +69,7 @@ public enum ProblemType {
     LIMIT_REACHED(409, "limit-reached", "The cluster holds as many of these as it takes"),
     QUOTA_EXCEEDED(409, "quota-exceeded", "A quota leaves no room for this"),
     MEMBER_ALIVE(409, "member-alive", "The member is alive"),
+    VOTER_CHANGE_REFUSED(409, "voter-change-refused", "The voters were not changed"),
     ACCESS_REFUSED(409, "access-refused", "Rights would make no sense like this"),
     SUPERSEDED(409, "superseded", "The state changed in the meantime"),
     PRECONDITION_FAILED(412, "precondition-failed", "A precondition does not hold"),

@@ -29,10 +29,14 @@ import java.util.stream.Collectors;
  */
 record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeTls> tls, Path certificates) {
     /** Above the clusters of one ensemble, unless the connect string says otherwise. */
-    private static final String ROOT = "/parley";
+    static final String ROOT = "/parley";
 
     /** In the directory of certificates, when ZooKeeper is elsewhere. */
     private static final String ENSEMBLE_FILE = "zookeeper-ca.pem";
+
+    ClusterAccess with(ZooKeeperSettings zookeeper) {
+        return new ClusterAccess(config.withZooKeeper(zookeeper), id, secret, tls, certificates);
+    }
 
     /** How to ask the other nodes. */
     PeerHttp peers() {
@@ -64,7 +68,7 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
         ZooKeeperPeer self = embedded.self();
         var peer = new EmbeddedConfig.Peer(
                 self.serverId(), reachable(self.host()), self.quorumPort(), self.electionPort());
-        return Optional.of(new ServerRecord(peer, self.clientPort(), node, true));
+        return Optional.of(new ServerRecord(peer, self.clientPort(), node, true, ""));
     }
 
     ConnectionConfig connection() {

@@ -14,15 +14,11 @@ import dev.parley.coordination.zookeeper.log.ZooKeeperLog;
 import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
 import dev.parley.coordination.zookeeper.recipe.ClusterMaintenanceLock;
 import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
-import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
-import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
-import dev.parley.coordination.zookeeper.server.ServerStartException;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.UnfoundedLog;
-import dev.parley.http.node.ensemble.EnsembleAgent;
 import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.CloseStack;
@@ -102,15 +98,19 @@ final class ClusterJoin {
 
     private final Parts parts;
     private final JoinMessages words;
+    private final NodeServer server;
     private String told = "";
 
     ClusterJoin(Parts parts) {
         this.parts = parts;
+        this.server = new NodeServer(parts);
         this.words = new JoinMessages(parts.config(), parts.cluster().peers());
     }
 
     /** Returns when the node has joined, or stops. @throws StartFailure when it cannot */
     void run() {
+        // The server must outlive the connection, even if it is started later.
+        own(server);
         ensemble().ifPresent(this::join);
     }
 
@@ -125,10 +125,7 @@ final class ClusterJoin {
         log(connection)
                 .filter(log -> handOver(connection) && claimName(connection))
                 .ifPresent(log -> {
-                    String node = parts.self().node();
-                    parts.voters()
-                            .attach(own(
-                                    EnsembleAgent.start(node, parts.cluster().serverRecord(node), connection)));
+                    own(parts.voters().start(parts.self().node(), server, connection));
                     entryBytes(ensemble).ifPresent(bytes -> follow(connection, log, bytes));
                 });
     }
@@ -175,8 +172,14 @@ final class ClusterJoin {
     }
 
     private Optional<Ensemble> ensemble() {
+        var guard = new EnsembleGuard(parts.config().dataDirectory());
         return switch (parts.config().zookeeper()) {
-            case ZooKeeperSettings.External external -> Optional.of(new Ensemble.External(external.hosts()));
+            case ZooKeeperSettings.External external -> {
+                if (parts.newLog().isPresent()) {
+                    guard.forgetMembership();
+                }
+                yield Optional.of(new Ensemble.External(external.hosts()));
+            }
             case ZooKeeperSettings.Embedded embedded -> {
                 parts.gate().shut("peers");
                 parts.surroundings()
@@ -184,20 +187,20 @@ final class ClusterJoin {
                                 + words.urls(embedded.others()) + " answer");
                 parts.store()
                         .log()
-                        .filter(log -> parts.newLog().isEmpty())
+                        // After a change of the voters, the founding addresses may belong to another cluster.
+                        .filter(log -> parts.newLog().isEmpty() && !guard.hasMembership())
                         .flatMap(parts.freshness()::peerOfAnotherLog)
                         .ifPresent(peer -> {
                             throw new StartFailure(words.otherCluster(peer.url()));
                         });
-                EmbeddedConfig config =
-                        parts.cluster().embedded(parts.zookeeperDirectory()).orElseThrow();
+
                 yield parts.freshness()
                         .isFirstFormation(parts.pause())
-                        .filter(first -> embedded.others().isEmpty() || canListen(embedded.self()))
+                        .filter(first ->
+                                embedded.others().isEmpty() && !guard.hasMembership() || canListen(embedded.self()))
                         .map(first -> {
-                            new EnsembleGuard(parts.config().dataDirectory())
-                                    .admit(embedded, () -> requireSameEnsembleAsPeers(embedded));
-                            return new Ensemble.Embedded(own(serve(config, first)));
+                            guard.admit(embedded, () -> requireSameEnsembleAsPeers(embedded));
+                            return server.open(embedded, first);
                         });
             }
         };
@@ -239,20 +242,6 @@ final class ClusterJoin {
             }
         }
         return "";
-    }
-
-    private EmbeddedZooKeeper serve(EmbeddedConfig config, boolean firstFormation) {
-        try {
-            var opening = EmbeddedZooKeeper.open(
-                    config, firstFormation, parts.config().backups(), why -> parts.faults()
-                            .fault(why, new IllegalStateException(why)));
-            return switch (opening) {
-                case EmbeddedZooKeeper.Opening.Started started -> started.server();
-                case EmbeddedZooKeeper.Opening.Refused refused -> throw new StartFailure(refused.message());
-            };
-        } catch (ServerStartException failure) {
-            throw new StartFailure(failure.getMessage() + "; " + JoinMessages.remedy(failure.obstacle()), failure);
-        }
     }
 
     // -- the log ----------------------------------------------------------------------------------------------------

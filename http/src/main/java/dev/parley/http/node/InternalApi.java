@@ -29,7 +29,7 @@ final class InternalApi implements InternalAnswers {
     private final List<byte[]> admitted;
 
     private final String cluster;
-    private final String connect;
+    private final Supplier<String> connect;
     private final Supplier<BootstrapCheck> freshness;
     private final Supplier<SnapshotOffers> snapshots;
 
@@ -45,7 +45,7 @@ final class InternalApi implements InternalAnswers {
             String secret,
             List<String> otherSecrets,
             String cluster,
-            String connect,
+            Supplier<String> connect,
             Supplier<BootstrapCheck> freshness,
             Supplier<SnapshotOffers> snapshots) {
         this.self = self;
@@ -128,8 +128,8 @@ final class InternalApi implements InternalAnswers {
                         + now.log().map(UUID::toString).orElse("") + "\"}";
             }
             case JOIN ->
-                "{\"cluster\":\"" + cluster + "\",\"zookeeper_connect\":\"" + connect + "\",\"node\":\"" + self.node()
-                        + "\",\"incarnation\":\"" + self.incarnation() + "\"}";
+                "{\"cluster\":\"" + cluster + "\",\"zookeeper_connect\":\"" + connect.get() + "\",\"node\":\""
+                        + self.node() + "\",\"incarnation\":\"" + self.incarnation() + "\"}";
             default -> throw new IllegalArgumentException("not one of the paths: " + path);
         };
     }

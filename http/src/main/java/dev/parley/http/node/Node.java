@@ -73,10 +73,13 @@ public final class Node implements AutoCloseable {
      * @throws StartFailure when the node cannot start; what was opened is closed again
      */
     public static Node open(NodeConfig config, String version, NodeEnvironment environment) {
-        Optional<ZooKeeperSettings.Embedded> stored =
-                config.zookeeper() instanceof ZooKeeperSettings.Embedded configured
-                        ? new EnsembleGuard(config.dataDirectory()).override(configured)
-                        : Optional.empty();
+        var guard = new EnsembleGuard(config.dataDirectory());
+        if (!(config.zookeeper() instanceof ZooKeeperSettings.Embedded configured)) {
+            NodeConfig effective =
+                    guard.serverOfJoined(config).map(config::withZooKeeper).orElse(config);
+            return new NodeAssembly(effective, version, environment).open(false);
+        }
+        Optional<ZooKeeperSettings.Embedded> stored = guard.override(configured);
         Node node = new NodeAssembly(stored.map(config::withZooKeeper).orElse(config), version, environment)
                 .open(stored.isPresent());
         // The node's log file is open only now.

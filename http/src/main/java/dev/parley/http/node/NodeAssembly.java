@@ -12,6 +12,8 @@ import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.zookeeper.server.ZooKeeperTls;
+import dev.parley.coordination.zookeeper.voters.EnsembleView;
+import dev.parley.coordination.zookeeper.voters.ServerRecord;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.resource.Environment;
@@ -67,6 +69,7 @@ final class NodeAssembly {
     private final HaltOnFault faults = new HaltOnFault();
     private final OutgoingPost outgoing;
     private final ReplicaAssembly agreed;
+    private final CompletableFuture<VoterService> voterService = new CompletableFuture<>();
 
     NodeAssembly(NodeConfig config, String version, NodeEnvironment environment) {
         this.config = config;
@@ -76,7 +79,8 @@ final class NodeAssembly {
         this.replica = new SwitchableReplica(environment.nanos());
         this.loops = new LoopSupervisor(environment.nanos());
         this.outgoing = new OutgoingPost(
-                new Surroundings(config, replica)::rule, config.hooks().key().map(BodySignature::new));
+                new Surroundings(config, replica, this::servers)::rule,
+                config.hooks().key().map(BodySignature::new));
         this.storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
         this.agreed = new ReplicaAssembly(config, version, environment, opened, stop, replica, loops, storeFiles);
     }
@@ -127,8 +131,9 @@ final class NodeAssembly {
         }
         var self = new PeerIdentity(id, environment.ids().get());
         var state = new NodeState(environment.nanos(), config.zookeeper() instanceof ZooKeeperSettings.Embedded);
-        var voters = new VoterService(replica, state, overridesPeers);
+        var voters = new VoterService(replica, state, overridesPeers, environment.nanos());
         state.voters(voters);
+        voterService.complete(voters);
         var board = new StatusBoard(
                 new EventLog(id, self.incarnation().toString(), environment.epochMillis()),
                 new NodeReports(),
@@ -196,6 +201,14 @@ final class NodeAssembly {
                 agreed.joined()));
     }
 
+    private Optional<EnsembleView> ensemble() {
+        return voterService.isDone() ? voterService.join().view() : Optional.empty();
+    }
+
+    private List<ServerRecord> servers() {
+        return ensemble().map(EnsembleView::servers).orElse(List.of());
+    }
+
     private void follow(NodeTls tls, ClusterAccess cluster, EventLog events) {
         Consumer<NodeCertificates> use = renewed -> {
             cluster.useInZooKeeper(renewed);
@@ -237,7 +250,10 @@ final class NodeAssembly {
                 cluster.secret(),
                 config.otherSecrets(),
                 cluster.id(),
-                cluster.connectForOthers(),
+                () -> ensemble()
+                        .flatMap(EnsembleView::changedConnectString)
+                        .map(hosts -> hosts + ClusterAccess.ROOT)
+                        .orElseGet(cluster::connectForOthers),
                 agreed::bootstrap,
                 agreed::snapshots);
         var clocks = new Environment(

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 final class NodeState implements NodeFacts {
     private final LongSupplier nanos;
     private final long startNanos;
-    private final String mode;
+    private volatile String mode;
     private final AtomicReference<BooleanSupplier> connected = new AtomicReference<>(() -> false);
     private final AtomicReference<Supplier<Duration>> sessionTimeout =
             new AtomicReference<>(() -> Duration.ofSeconds(6));
@@ -108,6 +108,11 @@ final class NodeState implements NodeFacts {
     @Override
     public Optional<DiskSpace> diskSpace() {
         return tables.get().map(Path::toFile).map(disk -> new DiskSpace(disk.getUsableSpace(), disk.getTotalSpace()));
+    }
+
+    /** The node has started a ZooKeeper server after it joined. */
+    void runsServer() {
+        mode = "embedded";
     }
 
     void voters(Voters service) {

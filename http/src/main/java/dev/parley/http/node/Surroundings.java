@@ -1,6 +1,7 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.outgoing.AddressRule;
+import dev.parley.coordination.zookeeper.voters.ServerRecord;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
@@ -14,12 +15,14 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** What is around this node that its users must not reach through it, looked up anew each time. Any thread. */
-record Surroundings(NodeConfig config, Replica replica) {
+record Surroundings(NodeConfig config, Replica replica, Supplier<List<ServerRecord>> servers) {
     AddressRule rule() {
         Set<InetSocketAddress> members = new HashSet<>();
         boolean enforced = false;
@@ -32,6 +35,11 @@ record Surroundings(NodeConfig config, Replica replica) {
                 add(members, peer.host(), peer.clientPort());
                 listening(members, peer.host(), peer.httpPort());
             }
+        }
+        for (ServerRecord server : servers.get()) {
+            add(members, server.peer().host(), server.peer().quorumPort());
+            add(members, server.peer().host(), server.peer().electionPort());
+            add(members, server.peer().host(), server.clientPort());
         }
         Optional<StateView> newest = replica.view();
         if (newest.isPresent()) {

@@ -152,7 +152,7 @@ final class BootstrapCheckTest {
                 SECRET,
                 List.of(),
                 "c",
-                "zk:1/parley",
+                () -> "zk:1/parley",
                 () -> freshness(zookeeperEmpty, followsLog),
                 SnapshotOffers::none);
         server.createContext("/", exchange -> {

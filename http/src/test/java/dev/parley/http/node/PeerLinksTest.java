@@ -78,7 +78,7 @@ class PeerLinksTest {
                     "the-secret-of-all",
                     List.of(),
                     "test",
-                    "",
+                    () -> "",
                     () -> {
                         throw new IllegalStateException("nobody asks");
                     },

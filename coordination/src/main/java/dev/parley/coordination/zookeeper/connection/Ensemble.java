@@ -19,10 +19,10 @@ public sealed interface Ensemble {
      * The server in this process, and no other: it forwards to the ensemble's leader, and a node whose own server has no
      * quorum would rather wait for it than lean on a connection that the next fault of another host cuts.
      */
-    record Embedded(EmbeddedZooKeeper server) implements Ensemble {
-        @Override
-        public String connectString() {
-            return server.connectString();
+    record Embedded(EmbeddedZooKeeper server, String connectString) implements Ensemble {
+
+        public Embedded(EmbeddedZooKeeper server) {
+            this(server, server.connectString());
         }
 
         @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.coordination.zookeeper.server.JvmSettings;
 import dev.parley.coordination.zookeeper.server.ServingMember;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +35,12 @@ import org.apache.zookeeper.data.Id;
 public final class EnsembleConnection implements AutoCloseable {
     private static final int CONNECTION_TIMEOUT_MILLIS = 10_000;
 
-    private final Ensemble ensemble;
+    /** Where the current connection, or attempt to connect, leads. */
+    private volatile Ensemble ensemble;
+
+    /** Where the next attempt will lead. */
+    private volatile Ensemble target;
+
     private final ConnectionConfig config;
     private final Object lock = new Object();
     private final List<SessionListener> listeners = new ArrayList<>();
@@ -53,6 +59,7 @@ public final class EnsembleConnection implements AutoCloseable {
 
     private EnsembleConnection(Ensemble ensemble, ConnectionConfig config) {
         this.ensemble = ensemble;
+        this.target = ensemble;
         this.config = config;
         this.sessionTimeout = config.sessionTimeout();
         this.curator = CuratorFrameworkFactory.builder()
@@ -94,6 +101,32 @@ public final class EnsembleConnection implements AutoCloseable {
     /** Whether the servers run outside this process. */
     public boolean isExternal() {
         return ensemble instanceof Ensemble.External;
+    }
+
+    /**
+     * Continues the session at other servers of the same ensemble: at once at a server in this process, and otherwise when the current
+     * connection ends. Called by one thread.
+     */
+    public void moveTo(Ensemble other) throws IOException {
+        target = other;
+        if (other instanceof Ensemble.Embedded && isExternal()) {
+            Handle handle;
+            synchronized (lock) {
+                handle = connected ? current : Handle.NONE;
+            }
+            if (handle != Handle.NONE) {
+                handle.zooKeeper().updateServerList(other.connectString());
+                // The client's thread may be waiting on the closed socket, and a request wakes it.
+                handle.zooKeeper().exists("/", false, (code, path, context, stat) -> {}, null);
+            }
+        }
+    }
+
+    /** {@link #serving} must not offer the server in this process while the session still runs over another one. */
+    private Ensemble beginAttempt() {
+        Ensemble next = target;
+        ensemble = next;
+        return next;
     }
 
     /** What every znode of the cluster is created with. */
@@ -249,7 +282,12 @@ public final class EnsembleConnection implements AutoCloseable {
                 curatorWatcher.process(event);
             };
             ZooKeeper made = new ZooKeeper(
-                    connectString, sessionTimeoutMillis, watcher, false, new FastRetryHosts(ensemble), clientConfig);
+                    connectString,
+                    sessionTimeoutMillis,
+                    watcher,
+                    false,
+                    new FastRetryHosts(ensemble, EnsembleConnection.this::beginAttempt),
+                    clientConfig);
             secrets()
                     .forEach(secret ->
                             made.addAuthInfo("digest", credentials(secret).getBytes(UTF_8)));

@@ -3,6 +3,7 @@ package dev.parley.coordination.zookeeper.connection;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
@@ -21,13 +22,24 @@ final class FastRetryHosts implements HostProvider {
     /** Half a second, since the client cannot be closed meanwhile. */
     private static final int LOOKS_MAX = 100;
 
-    private final Ensemble ensemble;
-    private final StaticHostProvider hosts;
+    private final Supplier<Ensemble> target;
+    private volatile Ensemble ensemble;
+    private volatile StaticHostProvider hosts;
     private boolean wasConnected;
 
     FastRetryHosts(Ensemble ensemble) {
-        this.ensemble = ensemble;
-        this.hosts = new StaticHostProvider(new ConnectStringParser(ensemble.connectString()).getServerAddresses());
+        this(ensemble, () -> ensemble);
+    }
+
+    /** @param target asked before each attempt to connect, when the previous connection has ended */
+    FastRetryHosts(Ensemble initial, Supplier<Ensemble> target) {
+        this.target = target;
+        this.ensemble = initial;
+        this.hosts = hostsOf(initial);
+    }
+
+    private static StaticHostProvider hostsOf(Ensemble ensemble) {
+        return new StaticHostProvider(new ConnectStringParser(ensemble.connectString()).getServerAddresses());
     }
 
     @Override
@@ -37,6 +49,11 @@ final class FastRetryHosts implements HostProvider {
 
     @Override
     public InetSocketAddress next(long spinDelay) {
+        Ensemble wanted = target.get();
+        if (!wanted.equals(ensemble)) {
+            ensemble = wanted;
+            hosts = hostsOf(wanted);
+        }
         InetSocketAddress next = hosts.next(Math.min(spinDelay, ROUND_REST_MILLIS_MAX));
         if (ensemble instanceof Ensemble.Embedded) {
             awaitOwn();
@@ -61,8 +78,9 @@ final class FastRetryHosts implements HostProvider {
         hosts.onConnected();
     }
 
+    /** Makes the client drop its connection. {@link #next} then learns the new servers from the target. */
     @Override
     public boolean updateServerList(Collection<InetSocketAddress> addresses, InetSocketAddress current) {
-        return hosts.updateServerList(addresses, current);
+        return true;
     }
 }

@@ -83,17 +83,16 @@ public final class ReadIndexService implements PeerService {
             asked = enough.isEmpty() ? mesh.peers() : enough;
         }
         answer(log.get(), server.get(), mine, answer -> count(mesh.self().node(), answer));
-        return self.ensemble().size() == 1
-                || ask(asked, log.get(), mine, self.ensemble().size());
+        return self.votes() && self.ensemble().size() == 1 || ask(asked, log.get(), mine, self);
     }
 
     /** @return false when too few nodes can be reached to make a majority */
-    private boolean ask(Set<String> nodes, Followed log, long mine, int servers) {
+    private boolean ask(Set<String> nodes, Followed log, long mine, Voter self) {
         Bytes request = new ReadIndexMessage.Request(mine, log.paths().log()).encode();
         long sent = nodes.stream()
                 .filter(node -> mesh.send(node, SERVICE, Priority.CONTROL, request))
                 .count();
-        return 2 * (sent + 1) > servers;
+        return 2 * (sent + (self.votes() ? 1 : 0)) > self.ensemble().size();
     }
 
     private interface Recipient {

@@ -12,6 +12,10 @@ import java.util.Set;
  * <p>The leader says where the log ends. Its word alone is not enough, because it may have been deposed without knowing it.
  * But a new leader acknowledges nothing before a majority has accepted its epoch. So when a majority still has the epoch of this one,
  * nothing was acknowledged elsewhere before the request.
+ *
+ * <p>This also holds while the voters change. The majority is one of the voters that the leader saw committed when it answered. A later
+ * leader that acknowledged a write before the request either started from those voters, or first had to complete the change to them, and
+ * both take a majority of them. Servers that follow without voting are never counted.
  */
 final class ReadIndexVote {
     private final Set<Integer> ensemble;
@@ -24,9 +28,9 @@ final class ReadIndexVote {
         this.ensemble = ensemble;
     }
 
-    /** @return false when the answer says nothing, because that server was configured for another ensemble */
+    /** @return false when the answer says nothing, because that server does not vote or knows other voters */
     boolean follower(Voter voter) {
-        if (!voter.ensemble().equals(ensemble)) {
+        if (!voter.votes() || !voter.ensemble().equals(ensemble)) {
             return false;
         }
         epochs.put(voter.server(), voter.epoch());
@@ -35,11 +39,12 @@ final class ReadIndexVote {
 
     /** @param end index of the last entry when everything acknowledged before the request was applied */
     boolean leader(Voter voter, long end) {
-        if (follower(voter) && voter.epoch() > leaderEpoch) {
+        boolean counts = follower(voter);
+        if (counts && voter.epoch() > leaderEpoch) {
             leaderEpoch = voter.epoch();
             this.end = OptionalLong.of(end);
         }
-        return voter.ensemble().equals(ensemble);
+        return counts;
     }
 
     /** Empty while answers are missing. */

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,6 +29,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
     private final EmbeddedConfig config;
     private final LocalDisk disk;
+    private final MembershipStore memberships;
     private final Consumer<String> onFault;
     private final SnapshotPurger housekeeping;
     private final IntConsumer exitListener = this::exitRequested;
@@ -37,7 +39,9 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final CountDownLatch started = new CountDownLatch(1);
     private volatile Server server;
 
-    private EmbeddedZooKeeper(EmbeddedConfig config, LocalDisk disk, Consumer<String> onFault) {
+    private EmbeddedZooKeeper(
+            EmbeddedConfig config, MembershipStore memberships, LocalDisk disk, Consumer<String> onFault) {
+        this.memberships = memberships;
         this.disk = disk;
         this.onFault = onFault;
         this.server = startServer(config);
@@ -76,8 +80,28 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         return open(config, firstFormation, backups, onFault, LocalDisk.REAL);
     }
 
+    /** Starts a server whose voters can change. A stored membership takes the place of the configured peers. */
+    public static Opening open(
+            EmbeddedConfig config,
+            MembershipStore memberships,
+            boolean firstFormation,
+            Optional<Path> backups,
+            Consumer<String> onFault) {
+        return open(config, memberships, firstFormation, backups, onFault, LocalDisk.REAL);
+    }
+
     static Opening open(
             EmbeddedConfig config,
+            boolean firstFormation,
+            Optional<Path> backups,
+            Consumer<String> onFault,
+            LocalDisk disk) {
+        return open(config, MembershipStore.FOUNDING_ONLY, firstFormation, backups, onFault, disk);
+    }
+
+    private static Opening open(
+            EmbeddedConfig config,
+            MembershipStore memberships,
             boolean firstFormation,
             Optional<Path> backups,
             Consumer<String> onFault,
@@ -85,7 +109,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         JvmSettings.apply();
         config.tls().ifPresent(ZooKeeperTls::apply);
         try {
-            return openData(config, firstFormation, backups, onFault, disk);
+            return openData(config, memberships, firstFormation, backups, onFault, disk);
         } catch (UncheckedIOException failure) {
             throw ServerStartException.of(config, failure);
         }
@@ -93,6 +117,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
     private static Opening openData(
             EmbeddedConfig config,
+            MembershipStore memberships,
             boolean firstFormation,
             Optional<Path> backups,
             Consumer<String> onFault,
@@ -102,18 +127,22 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         Optional<LogScanResult.Damaged> damage = directory.inspect();
         Optional<Path> setAside = Optional.empty();
         if (damage.isPresent()) {
-            if (config.isAlone()) {
+            boolean isOnlyVoter = memberships
+                    .load()
+                    .map(state -> state.committed().ids().equals(Set.of(config.myId())))
+                    .orElse(config.isAlone());
+            if (isOnlyVoter) {
                 return new Opening.Refused(damage.get(), refusal(damage.get(), backups));
             }
-            Path aside = directory.setAside();
+            Path aside = directory.setAside("damaged");
             LOG.atWarn()
                     .addKeyValue("detail", describe(damage.get()))
                     .addKeyValue("set_aside", aside)
                     .log("the data of this node's ZooKeeper is damaged; it gets that of the others");
             setAside = Optional.of(aside);
         }
-        prepare(config, directory, firstFormation && setAside.isEmpty());
-        return new Opening.Started(new EmbeddedZooKeeper(config, disk, onFault), setAside);
+        prepare(config, memberships, firstFormation && setAside.isEmpty());
+        return new Opening.Started(new EmbeddedZooKeeper(config, memberships, disk, onFault), setAside);
     }
 
     /** Whether the directory holds no ZooKeeper data yet: one of the conditions of a first formation. */
@@ -138,12 +167,26 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         return new ZooKeeperDirectory(dataDir).damage().map(EmbeddedZooKeeper::describe);
     }
 
-    private static void prepare(EmbeddedConfig config, ZooKeeperDirectory directory, boolean firstFormation) {
-        if (!config.isAlone()) {
+    /** Moves the data of a directory that no server has open out of the way, so that the next server there starts empty. */
+    public static void setAsideData(Path dataDir) {
+        var directory = new ZooKeeperDirectory(dataDir);
+        if (!directory.isFresh()) {
+            directory.setAside("former");
+        }
+    }
+
+    private static boolean isStandalone(EmbeddedConfig config, MembershipStore memberships) {
+        return config.isAlone() && memberships.load().isEmpty();
+    }
+
+    private static void prepare(EmbeddedConfig config, MembershipStore memberships, boolean firstFormation) {
+        var directory = new ZooKeeperDirectory(config.dataDir());
+        boolean standalone = isStandalone(config, memberships);
+        if (!standalone) {
             directory.writeMyId(config.myId());
         }
         // Alone there is nobody else to copy from and nobody to outvote.
-        if (directory.isFresh() && (firstFormation || config.isAlone())) {
+        if (directory.isFresh() && (firstFormation || standalone)) {
             directory.allowEmptyOnce();
         } else {
             directory.forbidEmpty();
@@ -161,13 +204,15 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                 writeFailed(failure);
             }
         };
-        if (!wanted.isAlone()) {
+        boolean standalone = isStandalone(wanted, memberships);
+        if (!standalone) {
             MemberPorts.awaitFree(wanted);
         }
         try {
             var storage = new DurableSnapLog(wanted.dataDir(), disk, listener);
-            Server begun =
-                    wanted.isAlone() ? StandaloneServer.start(wanted, storage) : QuorumMember.start(wanted, storage);
+            Server begun = standalone
+                    ? StandaloneServer.start(wanted, storage)
+                    : QuorumMember.start(wanted, storage, memberships);
             starting.set(false);
             if (!failures.isEmpty()) {
                 begun.close();
@@ -176,6 +221,27 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             return begun;
         } catch (IOException | RuntimeException failure) {
             throw ServerStartException.of(wanted, failure);
+        }
+    }
+
+    /**
+     * Restarts a standalone server as an ensemble of one, which other servers can join. Sessions survive. Does nothing for any other server.
+     *
+     * @param self this server as the others will reach it
+     * @throws ServerStartException if one of its ports is taken; it then continues as it was
+     */
+    public synchronized void leaveStandalone(EmbeddedConfig.Peer self) {
+        if (closed.get() || diskFull.get() || !isStandalone(config, memberships)) {
+            return;
+        }
+        MemberPorts.awaitFree(self);
+        memberships.save(MembershipStore.Agreement.of(Membership.ofFormerStandalone(self)));
+        try {
+            server.close();
+            prepare(config, memberships, false);
+            server = startServer(config);
+        } catch (RuntimeException failure) {
+            fault(String.valueOf(failure.getMessage()));
         }
     }
 
@@ -224,7 +290,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                         fault(describe(damage.get()));
                         return;
                     }
-                    prepare(config, directory, false);
+                    prepare(config, memberships, false);
                     diskFull.set(false);
                     server = startServer(config);
                     LOG.atInfo().log("this node's ZooKeeper started again");

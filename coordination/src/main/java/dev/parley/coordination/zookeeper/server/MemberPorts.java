@@ -25,6 +25,11 @@ final class MemberPorts {
                 .findFirst()
                 .orElseThrow();
         awaitFree(config.clientHost(), config.clientPort());
+        awaitFree(self);
+    }
+
+    /** As {@link #awaitFree(EmbeddedConfig)}, for the ports between servers only. */
+    static void awaitFree(EmbeddedConfig.Peer self) {
         awaitFree(self.host(), self.quorumPort());
         awaitFree(self.host(), self.electionPort());
     }

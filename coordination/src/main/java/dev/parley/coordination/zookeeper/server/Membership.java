@@ -37,6 +37,11 @@ public record Membership(long version, List<Peer> voters) {
         return version != FOUNDING;
     }
 
+    /** The membership with which a standalone server becomes an ensemble of one. Real changes have zxids as versions, which are higher. */
+    static Membership ofFormerStandalone(Peer server) {
+        return new Membership(FOUNDING + 1, List.of(server));
+    }
+
     /** The servers as ZooKeeper writes them, separated by commas. */
     static String serverList(List<Peer> voters) {
         return voters.stream()

@@ -21,7 +21,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.jspecify.annotations.Nullable;
 
-/** This process' member of an ensemble of three or five. */
+/** This process' member of an ensemble, which may or may not vote. */
 final class QuorumMember implements Server {
     static final int CLIENTS_MAX = 200;
     private static final long START_MILLIS_MAX = 60_000;
@@ -47,8 +47,10 @@ final class QuorumMember implements Server {
         private final EmbeddedConfig config;
         private final DurableSnapLog storage;
         private final ObservedDatabase database;
+        private final MembershipStore memberships;
 
-        Main(EmbeddedConfig config, DurableSnapLog storage) {
+        Main(EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships) {
+            this.memberships = memberships;
             this.config = config;
             this.storage = storage;
             this.database = new ObservedDatabase(storage);
@@ -56,7 +58,7 @@ final class QuorumMember implements Server {
 
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
-            QuorumPeer made = new QuorumPeer() {
+            QuorumPeer made = new ReconfigurablePeer(memberships) {
                 @Override
                 public synchronized void start() {
                     super.start();
@@ -99,11 +101,12 @@ final class QuorumMember implements Server {
             return made;
         }
 
-        private ServingMember member(ZooKeeperServer server, QuorumPeer peer) {
+        private ServingMember member(ZooKeeperServer server, ReconfigurablePeer peer) {
             Optional<LongSupplier> lastProposed = server instanceof LeaderZooKeeperServer leading
                     ? Optional.of(leading.getLeader()::getLastProposed)
                     : Optional.empty();
-            return new ServingMember(config, server, database, () -> acceptedEpoch(peer), lastProposed);
+            return new ServingMember(
+                    config.myId(), peer::voters, server, database, () -> acceptedEpoch(peer), lastProposed);
         }
 
         private static long acceptedEpoch(QuorumPeer peer) {
@@ -126,7 +129,7 @@ final class QuorumMember implements Server {
     }
 
     /** Takes over {@code storage}. */
-    static QuorumMember start(EmbeddedConfig config, DurableSnapLog storage) {
+    static QuorumMember start(EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships) {
         QuorumPeerConfig parsed = new QuorumPeerConfig();
         try {
             parsed.parseProperties(properties(config));
@@ -135,7 +138,7 @@ final class QuorumMember implements Server {
         } catch (QuorumPeerConfig.ConfigException invalid) {
             throw new IllegalArgumentException("ZooKeeper refuses its settings: " + invalid.getMessage(), invalid);
         }
-        Main main = new Main(config, storage);
+        Main main = new Main(config, storage, memberships);
         Thread thread =
                 Thread.ofPlatform().name("zookeeper-" + config.myId()).daemon().start(() -> main.run(parsed));
         QuorumMember member = new QuorumMember(main, thread);
@@ -189,6 +192,7 @@ final class QuorumMember implements Server {
         properties.setProperty(clientPort + "Address", config.clientHost());
         properties.setProperty(clientPort, Integer.toString(config.clientPort()));
         config.tls().ifPresent(tls -> tls.addTo(properties));
+        properties.setProperty("standaloneEnabled", "false");
         properties.setProperty("tickTime", Integer.toString(config.tickTimeMillis()));
         properties.setProperty("initLimit", Integer.toString(config.initLimitTicks()));
         properties.setProperty("syncLimit", Integer.toString(config.syncLimitTicks()));

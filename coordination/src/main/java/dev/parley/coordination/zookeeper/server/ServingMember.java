@@ -1,20 +1,26 @@
 package dev.parley.coordination.zookeeper.server;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.proto.ReconfigRequest;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestRecord;
 import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
 import org.apache.zookeeper.server.util.ZxidUtils;
 
 /** The server in this process while it serves clients, as the leader of its ensemble or as a follower. Any thread. */
@@ -23,13 +29,14 @@ public final class ServingMember {
     private final ZooKeeperServer zooKeeper;
     private final ObservedDatabase database;
     private final int server;
-    private final Set<Integer> ensemble;
+    private final Supplier<Set<Integer>> voters;
     private final LongSupplier acceptedEpoch;
     private final Optional<LongSupplier> lastProposed;
 
     /** @param lastProposed the newest transaction that was sent to the members; empty for a follower */
     ServingMember(
-            EmbeddedConfig config,
+            int server,
+            Supplier<Set<Integer>> voters,
             ZooKeeperServer zooKeeper,
             ObservedDatabase database,
             LongSupplier acceptedEpoch,
@@ -37,8 +44,8 @@ public final class ServingMember {
         this.tree = new CommittedTree(database.getDataTree());
         this.zooKeeper = zooKeeper;
         this.database = database;
-        this.server = config.myId();
-        this.ensemble = config.peers().stream().map(EmbeddedConfig.Peer::id).collect(Collectors.toSet());
+        this.server = server;
+        this.voters = voters;
         this.acceptedEpoch = acceptedEpoch;
         this.lastProposed = lastProposed;
     }
@@ -52,7 +59,7 @@ public final class ServingMember {
     }
 
     public Voter voter() {
-        return new Voter(server, ensemble, acceptedEpoch.getAsLong());
+        return new Voter(server, voters.get(), acceptedEpoch.getAsLong());
     }
 
     /**
@@ -64,7 +71,7 @@ public final class ServingMember {
     public void whenComplete(Consumer<Voter> then) {
         lastProposed.ifPresent(proposed -> {
             long zxid = proposed.getAsLong();
-            var leader = new Voter(server, ensemble, ZxidUtils.getEpochFromZxid(zxid));
+            var leader = new Voter(server, voters.get(), ZxidUtils.getEpochFromZxid(zxid));
             database.whenApplied(zxid, () -> then.accept(leader));
         });
     }
@@ -93,16 +100,44 @@ public final class ServingMember {
                 then.accept(new Outcome(code, code == Code.OK ? result.multiResult.getLast().path : ""));
             }
         });
-        var request = new Request(
-                null,
-                session,
-                number,
-                OpCode.multi,
-                RequestRecord.fromRecord(new MultiOperationRecord(operations)),
-                ids);
+        send(session, number, OpCode.multi, new MultiOperationRecord(operations), ids);
+        return true;
+    }
+
+    /** For a leader, itself and the servers that follow it, whether they vote or not. */
+    public Set<Integer> connectedServers() {
+        Set<Integer> connected = new HashSet<>(Set.of(server));
+        if (zooKeeper instanceof LeaderZooKeeperServer leading && leading.getLeader() != null) {
+            leading.getLeader().getForwardingFollowers().stream()
+                    .filter(LearnerHandler::synced)
+                    // The handler has no public accessor for its server's id.
+                    .map(follower -> follower.getLearnerHandlerInfo().get("sid"))
+                    .forEach(id -> connected.add(Integer.parseInt(String.valueOf(id))));
+        }
+        return connected;
+    }
+
+    /**
+     * Proposes other voters, on the condition that the membership still has this version. ZooKeeper only lets its superuser do that.
+     * Parley configures no password for that user, so no client can change the voters over a connection, whatever secret it knows.
+     *
+     * @param session the id of one that is connected to this server
+     * @return the result; it never completes if the server ends first
+     */
+    public CompletableFuture<Code> reconfigure(long session, long version, List<EmbeddedConfig.Peer> next) {
+        var outcome = new CompletableFuture<Code>();
+        if (!tree.hasEnded() && zooKeeper.isRunning()) {
+            int number = database.expect(session, result -> outcome.complete(Code.get(result.err)));
+            var change = new ReconfigRequest(null, null, Membership.serverList(next), version);
+            send(session, number, OpCode.reconfig, change, List.of(new Id("super", "")));
+        }
+        return outcome;
+    }
+
+    private void send(long session, int number, int type, Record content, List<Id> ids) {
+        var request = new Request(null, session, number, type, RequestRecord.fromRecord(content), ids);
         request.setOwner(ServerCnxn.me);
         zooKeeper.submitRequestNow(request);
-        return true;
     }
 
     /** The server may apply from now on what was not agreed on. */

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
@@ -73,9 +74,10 @@ final class StandaloneServer implements Server {
                 // wrote it.
                 String voters = new Membership(Membership.FOUNDING, config.peers()).text();
                 database.getDataTree().setData(ZooDefs.CONFIG_NODE, voters.getBytes(StandardCharsets.UTF_8), -1, 0, 0);
+                Set<Integer> voterIds = Set.of(config.myId());
                 // It acknowledges what it has applied, and nobody else can lead.
-                started.serving =
-                        Optional.of(new ServingMember(config, server, database, () -> 0, Optional.of(() -> 0)));
+                started.serving = Optional.of(new ServingMember(
+                        config.myId(), () -> voterIds, server, database, () -> 0, Optional.of(() -> 0)));
             } catch (IOException | RuntimeException failure) {
                 started.close();
                 throw failure;

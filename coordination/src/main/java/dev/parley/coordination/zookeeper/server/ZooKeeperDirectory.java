@@ -198,10 +198,10 @@ final class ZooKeeperDirectory {
                         : Optional.empty());
     }
 
-    /** Renames the data to a name with {@code .damaged-<n>}, and returns it. */
-    Path setAside() {
+    /** Renames the data to a name with {@code .<why>-<n>}, and returns it. */
+    Path setAside(String why) {
         try {
-            Path aside = firstFree(number -> data.resolveSibling(data.getFileName() + ".damaged-" + number));
+            Path aside = firstFree(number -> data.resolveSibling(data.getFileName() + "." + why + "-" + number));
             Files.move(data, aside, StandardCopyOption.ATOMIC_MOVE);
             disk.forceDirectory(root);
             return aside;

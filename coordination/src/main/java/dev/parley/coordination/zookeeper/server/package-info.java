@@ -1,4 +1,4 @@
-/** ZooKeeper inside this process: one server, or this node's member of an ensemble of three or five. */
+/** ZooKeeper inside this process: one server, or this node's member of an ensemble. */
 @NullMarked
 package dev.parley.coordination.zookeeper.server;
 

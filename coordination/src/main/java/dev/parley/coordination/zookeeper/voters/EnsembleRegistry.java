@@ -3,26 +3,36 @@ package dev.parley.coordination.zookeeper.voters;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.coordination.zookeeper.server.EmbeddedConfig.Peer;
 import dev.parley.coordination.zookeeper.server.Membership;
+import dev.parley.coordination.zookeeper.server.ServingMember;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and writes the znodes that describe the embedded ensemble. Nothing is retried: callers work in rounds. Thread-safe. */
 public final class EnsembleRegistry {
 
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleRegistry.class);
     private static final int ANY_VERSION = -1;
+    private static final long RECONFIGURE_TIMEOUT_SECONDS = 2;
 
     private final EnsembleConnection connection;
     private final Watcher watcher;
     private final String root;
     private final String servers;
+    private final String change;
 
     /** @param onChange runs when the result of an earlier {@link #read} may be out of date; it must not block */
     public EnsembleRegistry(EnsembleConnection connection, Runnable onChange) {
@@ -30,6 +40,7 @@ public final class EnsembleRegistry {
         this.watcher = event -> onChange.run();
         this.root = connection.path("/ensemble");
         this.servers = root + "/servers";
+        this.change = root + "/change";
     }
 
     /** Returns empty if no node has registered a server, which means that the ensemble is external. */
@@ -44,8 +55,64 @@ public final class EnsembleRegistry {
                 ServerRecord.decode(id, zooKeeper.getData(servers + "/" + id, watcher, null))
                         .ifPresent(records::add);
             }
-            return Membership.parse(configuration).map(voters -> new EnsembleView(voters, List.copyOf(records)));
+            // The change is read after the membership, so a change that was withdrawn is never applied to later voters.
+            Optional<VoterChange> posted =
+                    zooKeeper.exists(change, watcher) == null ? Optional.empty() : readChange(zooKeeper);
+            return Membership.parse(configuration)
+                    .map(voters -> new EnsembleView(voters, List.copyOf(records), posted));
         });
+    }
+
+    private Optional<VoterChange> readChange(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+        try {
+            return Optional.of(VoterChange.decode(zooKeeper.getData(change, watcher, null)));
+        } catch (KeeperException.NoNodeException withdrawn) {
+            // The watch that was set before has fired.
+            return Optional.empty();
+        }
+    }
+
+    /** As {@link #read}, after the server has caught up with its leader. */
+    public Optional<EnsembleView> readLatest() throws IOException {
+        call(zooKeeper -> {
+            zooKeeper.sync(root);
+            return true;
+        });
+        return read();
+    }
+
+    /** Posts a change until it is withdrawn or the session ends. Returns false if another one is posted. */
+    public boolean postChange(VoterChange wanted) throws IOException {
+        return call(zooKeeper -> create(zooKeeper, change, wanted.encode(), CreateMode.EPHEMERAL));
+    }
+
+    /** Withdraws the posted change if this session posted it. */
+    public void withdrawOwnChange() throws IOException {
+        call(zooKeeper -> {
+            Stat posted = zooKeeper.exists(change, false);
+            boolean isOwn = posted != null && posted.getEphemeralOwner() == zooKeeper.getSessionId();
+            if (isOwn) {
+                zooKeeper.delete(change, ANY_VERSION);
+            }
+            return isOwn;
+        });
+    }
+
+    /** Submits other voters to the server in this process, unless the membership has changed since the view was read. */
+    public void reconfigure(ServingMember leader, EnsembleView view, List<Peer> voters) throws IOException {
+        for (Peer voter : view.membership().voters()) {
+            if (view.server(voter.id()).isEmpty()) {
+                // The record keeps the id from being given to another node.
+                register(ServerRecord.placeholder(voter));
+            }
+        }
+        long session = call(ZooKeeper::getSessionId);
+        Code result = leader.reconfigure(session, view.membership().version(), voters)
+                .completeOnTimeout(Code.OPERATIONTIMEOUT, RECONFIGURE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+        if (result != Code.OK) {
+            LOG.atInfo().addKeyValue("result", result).log("ZooKeeper has not confirmed the change of the voters");
+        }
     }
 
     /** Creates or replaces the record of a server. */

@@ -30,6 +30,10 @@ public record VoterCount(List<Seat> seats) {
         return Math.max(0, live() - majority());
     }
 
+    boolean hasMajority() {
+        return live() >= majority();
+    }
+
     public Optional<Seat> seatOf(String node) {
         return seats.stream().filter(seat -> seat.node().equals(node)).findFirst();
     }

@@ -55,6 +55,14 @@ final class ReadIndexVoteTest {
     }
 
     @Test
+    void aServerThatFollowsWithoutVotingDoesNotConfirmTheLeader() {
+        vote.leader(voter(2, 7), 40);
+
+        assertFalse(vote.follower(voter(4, 7)));
+        assertEquals(OptionalLong.empty(), vote.index());
+    }
+
+    @Test
     void aServerOfAnotherEnsembleDoesNotCount() {
         vote.leader(voter(2, 7), 40);
 

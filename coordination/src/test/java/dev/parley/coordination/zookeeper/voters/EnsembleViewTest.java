@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class EnsembleViewTest {
 
     static ServerRecord server(int id) {
-        return new ServerRecord(new Peer(id, "host" + id, 2888, 3888), 2181, "n" + id, true);
+        return new ServerRecord(new Peer(id, "host" + id, 2888, 3888), 2181, "n" + id, true, "");
     }
 
     /** The servers from 1 to {@code voters} vote, and those from 1 to {@code records} are registered. */
@@ -28,7 +28,8 @@ final class EnsembleViewTest {
                                 .toList()),
                 IntStream.rangeClosed(1, records)
                         .mapToObj(EnsembleViewTest::server)
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     static Set<String> nodes(int count) {

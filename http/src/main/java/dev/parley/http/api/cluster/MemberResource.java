@@ -39,17 +39,19 @@ import java.util.regex.Pattern;
 public final class MemberResource implements Resource {
     private static final List<String> LIST_PARAMETERS = List.of("all", "consistency", "min_revision", "timeout");
     private static final Duration RESIGNED_WITHIN = Duration.ofSeconds(5);
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+    static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
     private final Replica replica;
     private final NodeFacts facts;
     private final MemberStates states;
     private final StatusBoard board;
     private final LongSupplier nanos;
+    private final VoterResource voterChanges;
 
     public MemberResource(
             Replica replica, NodeFacts facts, MemberStates states, StatusBoard board, LongSupplier nanos) {
         this.nanos = nanos;
+        this.voterChanges = new VoterResource(replica, facts);
         this.replica = replica;
         this.facts = facts;
         this.states = states;
@@ -150,11 +152,12 @@ public final class MemberResource implements Resource {
         if (facts.alive().contains(id)) {
             throw Problem.of(ProblemType.MEMBER_ALIVE, "Member " + id + " is alive; stop it first.");
         }
+        voterChanges.demoteBeforeRemoval(request, id, timeout);
         Command command = new MemberCommand.RemoveMember(id);
         return companions.write(replica, command, request, Bytes.EMPTY, timeout);
     }
 
-    private static String id(String raw) {
+    static String id(String raw) {
         String id = Percent.ofPath(raw).map(bytes -> Bytes.wrap(bytes).utf8()).orElse("");
         if (!NAME.matcher(id).matches()) {
             throw Problem.of(

@@ -109,7 +109,8 @@ public final class ClusterCheck {
         for (JsonNode missing : voters.path("missing")) {
             findings.add(Diagnosis.warning(
                     "the voter " + missing.asText() + " is down",
-                    "start it, or start an empty node with its server id and the cluster's list of peers"));
+                    "start it, or add a node with --join and run: parley members replace " + missing.asText()
+                            + " <new>"));
         }
         int tolerated = voters.path("failures_tolerated").asInt();
         String count = voters.path("live").asInt() + " of " + total + " voters are up";
@@ -118,7 +119,7 @@ public final class ClusterCheck {
                         ? Diagnosis.ok(count + ", and " + tolerated + " may fail")
                         : Diagnosis.warning(
                                 count + ", and one more failure stops all writes",
-                                "keep three or five voters running"));
+                                "keep three or five voters running; parley members promote <id> adds one"));
     }
 
     private void rights(JsonNode access) {

@@ -86,7 +86,7 @@ public record HttpSettings(
     }
 
     /** An IPv6 address has brackets there. */
-    static String inUrl(String address) {
+    public static String inUrl(String address) {
         return address.contains(":") && !address.startsWith("[") ? "[" + address + "]" : address;
     }
 

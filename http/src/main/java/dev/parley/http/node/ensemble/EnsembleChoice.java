@@ -53,7 +53,17 @@ sealed interface EnsembleChoice {
         if (stored.isStandalone()) {
             return hasPeers ? Refuse.STANDALONE_WITH_PEERS : new Keep(configured, false);
         }
-        return keep(stored, configured);
+        return stored.voters().isEmpty() ? keepWithoutList(stored, configured) : keep(stored, configured);
+    }
+
+    /** The node began alone or has joined, so only its stored membership names the other servers. */
+    private static Keep keepWithoutList(StoredEnsemble stored, Embedded configured) {
+        ZooKeeperPeer own = configured.self();
+        var self = new ZooKeeperPeer(
+                stored.serverId(), own.host(), own.quorumPort(), own.electionPort(), own.clientPort(), own.httpPort());
+        var settings =
+                new Embedded(stored.serverId(), List.of(self), configured.address(), configured.sessionTimeout());
+        return new Keep(settings, !settings.equals(configured));
     }
 
     private static Keep keep(StoredEnsemble stored, Embedded configured) {

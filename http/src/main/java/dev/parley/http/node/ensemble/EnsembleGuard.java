@@ -1,13 +1,21 @@
 package dev.parley.http.node.ensemble;
 
 import dev.parley.coordination.zookeeper.server.DataOrigin;
+import dev.parley.coordination.zookeeper.server.Membership;
+import dev.parley.coordination.zookeeper.server.MembershipStore.Agreement;
+import dev.parley.http.node.config.HttpSettings;
+import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.Ports;
+import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings.Embedded;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.runtime.StartFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Applies {@link EnsembleChoice} to a data directory. */
@@ -30,6 +38,61 @@ public final class EnsembleGuard {
                 : Optional.empty();
     }
 
+    /** Returns the settings of the server that a joined node has been running since its promotion, if any. Only reads. */
+    public Optional<Embedded> serverOfJoined(NodeConfig config) {
+        return stored().filter(ensemble ->
+                        ensemble.membership().isPresent() && identity.newLog().isEmpty())
+                .map(ensemble -> settingsOfJoined(config, ensemble.serverId()))
+                .map(settings -> override(settings).orElse(settings));
+    }
+
+    /** A joined node has no settings for a server, so they are derived from those of its HTTP port. */
+    public static Embedded settingsOfJoined(NodeConfig config, int serverId) {
+        HttpSettings http = config.http();
+        Ports ports = Ports.derivedFrom(http.port());
+        String host = URI.create(http.advertiseUrl()).getHost();
+        var self = new ZooKeeperPeer(serverId, host, ports.quorum(), ports.election(), ports.client(), http.port());
+        return new Embedded(
+                serverId,
+                List.of(self),
+                HttpSettings.inUrl(http.address()),
+                config.zookeeper().sessionTimeout());
+    }
+
+    /** Whether the stored voters are those that ZooKeeper has agreed on, rather than a configured list. */
+    public boolean hasMembership() {
+        return stored().flatMap(StoredEnsemble::membership).isPresent();
+    }
+
+    /** For a node that begins a new log in an external ZooKeeper, and so must not return to its former voters. */
+    public void forgetMembership() {
+        stored().ifPresent(ensemble ->
+                identity.rememberEnsemble(ensemble.with(Optional.empty()).text()));
+    }
+
+    /** The store for a server that {@link #admit} has let in. */
+    public StoredVoters membershipStore(Embedded settings) {
+        return new StoredVoters(
+                identity, stored().orElseGet(() -> StoredEnsemble.of(settings)).withAddressesOfList());
+    }
+
+    /** The store for the first server of a joined node. Nothing is written until it is flushed or the voters change. */
+    public StoredVoters unsavedMembershipStore(int serverId, Membership voters) {
+        return new StoredVoters(identity, new StoredEnsemble(serverId, List.of(), Optional.of(Agreement.of(voters))));
+    }
+
+    private Optional<StoredEnsemble> stored() {
+        try {
+            return identity.knownEnsemble().map(this::parse);
+        } catch (UncheckedIOException failure) {
+            throw unusable(failure);
+        }
+    }
+
+    private RuntimeException unusable(UncheckedIOException failure) {
+        return failure.getCause() instanceof IOException cause ? NodeDirectory.unusable(data, cause) : failure;
+    }
+
     /**
      * Stores the ensemble if the node may run in it. The caller holds the directory's lock, and starts the server afterwards.
      *
@@ -37,7 +100,8 @@ public final class EnsembleGuard {
      * @throws StartFailure if the data belongs to another ensemble
      */
     public void admit(Embedded settings, Runnable beforeAdopting) {
-        switch (choose(settings)) {
+        EnsembleChoice choice = choose(settings);
+        switch (choice) {
             case EnsembleChoice.Adopt adopt -> beforeAdopting.run();
             case EnsembleChoice.Keep keep -> {
                 if (keep.overridesConfiguration()) {
@@ -47,7 +111,9 @@ public final class EnsembleGuard {
             }
             case EnsembleChoice.Refuse refusal -> throw new StartFailure(explain(refusal));
         }
-        identity.rememberEnsemble(StoredEnsemble.of(settings).text());
+        Optional<Agreement> membership =
+                choice instanceof EnsembleChoice.Keep ? stored().flatMap(StoredEnsemble::membership) : Optional.empty();
+        identity.rememberEnsemble(StoredEnsemble.of(settings).with(membership).text());
     }
 
     private EnsembleChoice choose(Embedded settings) {
@@ -55,12 +121,12 @@ public final class EnsembleGuard {
             return EnsembleChoice.of(
                     settings,
                     new EnsembleChoice.Evidence(
-                            identity.knownEnsemble().map(this::parse),
+                            stored(),
                             DataOrigin.of(data.resolve("zookeeper")),
                             identity.knownLog().isPresent(),
                             identity.newLog().isPresent()));
         } catch (UncheckedIOException failure) {
-            throw failure.getCause() instanceof IOException cause ? NodeDirectory.unusable(data, cause) : failure;
+            throw unusable(failure);
         }
     }
 
@@ -76,8 +142,8 @@ public final class EnsembleGuard {
         return switch (refusal) {
             case STANDALONE_WITH_PEERS ->
                 "the data in " + data + " belongs to a single node, and zookeeper.embedded.peers cannot turn it into a"
-                        + " larger ensemble; leave the setting out, or choose an empty directory with --data, into which"
-                        + " parley restore can put a backup";
+                        + " larger ensemble; leave the setting out, start the other nodes with --join, and give them votes with"
+                        + " parley members promote";
             case MEMBER_WITHOUT_PEERS ->
                 "the data in " + data + " belongs to a member of an ensemble, which must not serve alone; set"
                         + " zookeeper.embedded.peers as before, or delete " + data.resolve("zookeeper/myid")

@@ -1,5 +1,8 @@
 package dev.parley.http.node.ensemble;
 
+import dev.parley.coordination.zookeeper.server.EmbeddedConfig.Peer;
+import dev.parley.coordination.zookeeper.server.Membership;
+import dev.parley.coordination.zookeeper.server.MembershipStore.Agreement;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import java.util.ArrayList;
@@ -16,25 +19,62 @@ import java.util.stream.Collectors;
  *   voter 1=10.0.0.1:2888:3888:2181/7070
  *   voter 2=10.0.0.2:2888:3888:2181/7070
  *   voter 3=10.0.0.3:2888:3888:2181/7070
+ *   committed server.1=10.0.0.1:2888:3888:participant,server.2=10.0.0.2:2888:3888:participant,version=100000007
  * </pre>
  *
- * @param voters including this node; empty for a standalone server, which has no address that other servers depend on
+ * @param voters the list that founded the cluster, including this node; empty for a node that began alone or has joined
+ * @param membership what ZooKeeper has agreed on since then, which takes the place of that list
  */
-record StoredEnsemble(int serverId, List<ZooKeeperPeer> voters) {
+record StoredEnsemble(int serverId, List<ZooKeeperPeer> voters, Optional<Agreement> membership) {
     private static final String SERVER_ID = "server-id";
     private static final String VOTER = "voter";
+    private static final String COMMITTED = "committed";
+    private static final String PROPOSED = "proposed";
+
+    StoredEnsemble(int serverId, List<ZooKeeperPeer> voters) {
+        this(serverId, voters, Optional.empty());
+    }
 
     static StoredEnsemble of(ZooKeeperSettings.Embedded settings) {
         return new StoredEnsemble(settings.serverId(), settings.others().isEmpty() ? List.of() : settings.peers());
     }
 
+    /** Gives the founding servers in the membership the addresses that they have in the list, which the operator may have changed. */
+    StoredEnsemble withAddressesOfList() {
+        return with(membership.map(state ->
+                new Agreement(readdressed(state.committed()), state.proposed().map(this::readdressed))));
+    }
+
+    private Membership readdressed(Membership agreed) {
+        return new Membership(
+                agreed.version(),
+                agreed.voters().stream()
+                        .map(server -> voters.stream()
+                                .filter(voter -> voter.serverId() == server.id())
+                                .map(voter ->
+                                        new Peer(server.id(), voter.host(), voter.quorumPort(), voter.electionPort()))
+                                .findFirst()
+                                .orElse(server))
+                        .toList());
+    }
+
+    StoredEnsemble with(Optional<Agreement> agreed) {
+        return new StoredEnsemble(serverId, voters, agreed);
+    }
+
     boolean isStandalone() {
-        return voters.isEmpty();
+        return voters.isEmpty() && membership.isEmpty();
     }
 
     String text() {
         return SERVER_ID + " " + serverId + "\n"
-                + voters.stream().map(voter -> VOTER + " " + voter + "\n").collect(Collectors.joining());
+                + voters.stream().map(voter -> VOTER + " " + voter + "\n").collect(Collectors.joining())
+                + line(COMMITTED, membership.map(Agreement::committed))
+                + line(PROPOSED, membership.flatMap(Agreement::proposed));
+    }
+
+    private static String line(String keyword, Optional<Membership> value) {
+        return value.map(agreed -> keyword + " " + agreed.text() + "\n").orElse("");
     }
 
     /** Returns empty if the text is damaged. */
@@ -52,8 +92,23 @@ record StoredEnsemble(int serverId, List<ZooKeeperPeer> voters) {
             }
             voters.add(voter.get());
         }
+        List<Optional<Membership>> committed =
+                values(text, COMMITTED).stream().map(Membership::parse).toList();
+        List<Optional<Membership>> proposed =
+                values(text, PROPOSED).stream().map(Membership::parse).toList();
+        if (committed.size() > 1
+                || proposed.size() > committed.size()
+                || committed.contains(Optional.empty())
+                || proposed.contains(Optional.empty())) {
+            return Optional.empty();
+        }
+        Optional<Agreement> membership = committed.stream()
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(agreed -> new Agreement(
+                        agreed, proposed.stream().flatMap(Optional::stream).findFirst()));
         return voters.isEmpty() || voters.stream().anyMatch(voter -> voter.serverId() == serverId)
-                ? Optional.of(new StoredEnsemble(serverId, List.copyOf(voters)))
+                ? Optional.of(new StoredEnsemble(serverId, List.copyOf(voters), membership))
                 : Optional.empty();
     }
 

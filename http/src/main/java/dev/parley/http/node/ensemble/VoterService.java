@@ -1,42 +1,64 @@
 package dev.parley.http.node.ensemble;
 
+import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.voters.EnsembleView;
 import dev.parley.coordination.zookeeper.voters.ServerRecord;
+import dev.parley.coordination.zookeeper.voters.VoterChange;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.cluster.Voters;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Members;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
-/** Answers the API's questions about voters from the agent's view of the ensemble and from this node's view of who is alive. */
+/** Counts and changes the voters for the API, based on the agent's view of the ensemble and on this node's view of who is alive. */
 public final class VoterService implements Voters {
-
-    /** Nodes that read this format level register their servers. */
-    private static final int FORMAT_LEVEL_MIN = 7;
 
     private final Replica replica;
     private final NodeFacts facts;
     private final boolean overridesPeers;
+    private final LongSupplier nanos;
     private volatile Optional<EnsembleAgent> agent = Optional.empty();
 
-    public VoterService(Replica replica, NodeFacts facts, boolean overridesPeers) {
+    public VoterService(Replica replica, NodeFacts facts, boolean overridesPeers, LongSupplier nanos) {
+        this.nanos = nanos;
         this.replica = replica;
         this.facts = facts;
         this.overridesPeers = overridesPeers;
     }
 
     /** Called once, when the node has reached its ensemble. */
-    public void attach(EnsembleAgent started) {
+    public AutoCloseable start(String node, OwnServer server, EnsembleConnection connection) {
+        var started = new EnsembleAgent(node, server, connection, this::liveNodes);
+        started.start();
         agent = Optional.of(started);
+        return started;
+    }
+
+    public Optional<EnsembleView> view() {
+        return agent.flatMap(EnsembleAgent::view);
+    }
+
+    @Override
+    public boolean haveChanged() {
+        return view().filter(view -> view.membership().hasChanged()).isPresent();
+    }
+
+    @Override
+    public ChangeResult change(VoterChange change, Duration timeout) {
+        long begun = nanos.getAsLong();
+        return agent.map(started -> started.request(change, () -> nanos.getAsLong() - begun >= timeout.toNanos()))
+                .orElseGet(ChangeResult.Unavailable::new);
     }
 
     @Override
     public Optional<VoterCount> count() {
         Set<String> live = liveNodes();
-        return agent.flatMap(EnsembleAgent::view).map(view -> view.count(live, liveOlderNodes(view, live)));
+        return view().map(view -> view.count(live, liveOlderNodes(view, live)));
     }
 
     @Override

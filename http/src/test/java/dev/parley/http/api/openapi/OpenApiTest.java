@@ -57,6 +57,12 @@ class OpenApiTest {
             "superseded",
             "POST /v1/processes/<name>:migrate",
             "process-immovable",
+            "POST /v1/members/<id>:promote",
+            "voter-change-refused",
+            "POST /v1/members/<id>:demote",
+            "voter-change-refused",
+            "POST /v1/members/<id>:replace",
+            "no-such-member",
             "DELETE /v1/members/<id>",
             "no-such-member");
 

@@ -94,6 +94,37 @@ final class EnsembleChoiceTest {
     }
 
     @Test
+    void aPromotedNodeKeepsItsServerIdAndNeverRunsAlone() {
+        var promoted = new Evidence(
+                StoredEnsemble.parse("server-id 4\ncommitted server.1=old1:2888:3888:participant,version=1"),
+                ENSEMBLE,
+                true,
+                false);
+
+        for (Embedded configured : List.of(ALONE, THIRD)) {
+            assertEquals(
+                    4,
+                    ((Keep) EnsembleChoice.of(configured, promoted)).settings().serverId());
+        }
+    }
+
+    @Test
+    void agreedVotersAreStoredAndTakeNewAddressesFromTheList() {
+        String agreed = """
+                committed server.3=former:2888:3888:participant,version=100000007
+                proposed server.3=former:2888:3888:participant,server.4=new4:1:2:participant,version=100000009
+                """;
+        String text = StoredEnsemble.of(THIRD).text() + agreed;
+        StoredEnsemble stored = StoredEnsemble.parse(text).orElseThrow();
+
+        assertEquals(text, stored.text());
+        assertEquals(
+                text.replace("former", "old3"), stored.withAddressesOfList().text());
+        assertEquals(Optional.empty(), StoredEnsemble.parse(text.replace(",version=100000007", "")));
+        assertEquals(Optional.empty(), StoredEnsemble.parse(text.replace("committed", "other")));
+    }
+
+    @Test
     void theStoredFormIsStableAndSkipsUnknownLines() {
         String text = """
                 server-id 3

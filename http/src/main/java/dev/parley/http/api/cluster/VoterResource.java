@@ -1,0 +1,111 @@
+package dev.parley.http.api.cluster;
+
+import dev.parley.coordination.zookeeper.voters.VoterChange;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.cluster.Voters.ChangeResult;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Request;
+import dev.parley.store.data.MapView;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.replica.Replica.Refusal;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.Members;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code /v1/members/<id>:promote}, {@code :demote} and {@code :replace}: changes of the voters. */
+public final class VoterResource implements Resource {
+
+    private static final List<String> TIMEOUT = List.of("timeout");
+
+    private final Replica replica;
+    private final NodeFacts facts;
+
+    public VoterResource(Replica replica, NodeFacts facts) {
+        this.replica = replica;
+        this.facts = facts;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.of("/v1/members/<id>:promote", false).on("POST", this::promote),
+                Route.of("/v1/members/<id>:demote", false).on("POST", this::demote),
+                Route.of("/v1/members/<id>:replace", false).on("POST", this::replace));
+    }
+
+    private Answer promote(Request request, String rest) {
+        return answer(request, request.params(TIMEOUT), VoterChange.promote(MemberResource.id(rest)));
+    }
+
+    private Answer demote(Request request, String rest) {
+        return answer(request, request.params(TIMEOUT), VoterChange.demote(MemberResource.id(rest)));
+    }
+
+    private Answer replace(Request request, String rest) {
+        Params params = request.params(List.of("by", "timeout"));
+        String former = MemberResource.id(rest);
+        String successor = params.text("by")
+                .filter(node -> MemberResource.NAME.matcher(node).matches() && !node.equals(former))
+                .orElseThrow(() -> Problem.parameter("by", "by must be the id of another member."));
+        return answer(request, params, VoterChange.replace(former, successor));
+    }
+
+    private Answer answer(Request request, Params params, VoterChange change) {
+        apply(request, change, params.timeout());
+        return Answer.of(204);
+    }
+
+    /**
+     * Takes the vote of a member that is being removed. A cluster that still has its founding voters keeps the seat, so that an empty
+     * node with the same server id can take it over.
+     */
+    void demoteBeforeRemoval(Request request, String node, Duration timeout) {
+        if (facts.voters().haveChanged() && votes(node)) {
+            apply(request, VoterChange.demote(node), timeout);
+        }
+    }
+
+    private boolean votes(String node) {
+        return facts.voters().count().flatMap(count -> count.seatOf(node)).isPresent();
+    }
+
+    private void apply(Request request, VoterChange change, Duration timeout) {
+        if (request.hasHeader("Parley-Fence")) {
+            throw Problem.header("Parley-Fence", "A change of the voters cannot be fenced.");
+        }
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(replica)) {
+            change.promoted().ifPresent(node -> requireMember(read.view(), node));
+            // A voter keeps its seat when its registration is removed.
+            change.demoted().filter(node -> !votes(node)).ifPresent(node -> requireMember(read.view(), node));
+            if (ClusterState.formatLevel(read.view()) < Voters.FORMAT_LEVEL_MIN) {
+                throw Outcomes.refusal(Refusal.UPGRADE_UNFINISHED);
+            }
+        }
+        switch (facts.voters().change(change, timeout)) {
+            case ChangeResult.Committed committed -> {}
+            case ChangeResult.Refused(String reason) ->
+                throw Problem.of(ProblemType.VOTER_CHANGE_REFUSED, reason + ".");
+            case ChangeResult.Unavailable unavailable ->
+                throw Problem.of(ProblemType.NO_QUORUM, "The voters were not changed: this node does not reach them.");
+            case ChangeResult.Unknown(String reason) ->
+                throw Problem.of(
+                        ProblemType.UNKNOWN_OUTCOME,
+                        "The change was not confirmed in time: " + reason + ". It is safe to repeat the request.");
+        }
+    }
+
+    private static void requireMember(MapView view, String node) {
+        if (Members.find(view, node).isEmpty()) {
+            throw Problem.of(ProblemType.NO_SUCH_MEMBER, "There is no member " + node + ".");
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.parley.http.node.ensemble;
+
+import dev.parley.coordination.zookeeper.connection.Ensemble;
+import dev.parley.coordination.zookeeper.server.Membership;
+import dev.parley.coordination.zookeeper.voters.ServerRecord;
+import java.util.Optional;
+
+/** The ZooKeeper server in this process. A node that has joined starts one when it is first promoted, and keeps it from then on. */
+public interface OwnServer {
+
+    Optional<Running> running();
+
+    record Running(Ensemble.Embedded ensemble, ServerRecord description) {}
+
+    /** The server that {@link #start} would start. */
+    ServerRecord describe(int serverId);
+
+    /**
+     * Starts an empty server that copies the data of these voters.
+     *
+     * @throws dev.parley.http.node.runtime.StartFailure if it cannot; the call may be repeated
+     */
+    void start(int serverId, Membership voters);
+
+    /** Notes where a node without a server finds the voters at its next start. */
+    void rememberVoters(String connectString);
+}
