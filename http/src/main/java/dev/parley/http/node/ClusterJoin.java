@@ -5,6 +5,7 @@ import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleAccess;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.connection.SecretExchange;
+import dev.parley.coordination.zookeeper.log.EnsembleQuota;
 import dev.parley.coordination.zookeeper.log.EntrySizeProbe;
 import dev.parley.coordination.zookeeper.log.LogConfig;
 import dev.parley.coordination.zookeeper.log.LogFormation;
@@ -362,8 +363,11 @@ final class ClusterJoin {
     private void follow(EnsembleConnection connection, UUID log, int entryBytesMax) {
         NodeEnvironment ambient = parts.ambient();
         String url = parts.config().http().advertiseUrl();
+        long logBytesMax =
+                EnsembleQuota.logBytesMax(connection, parts.config().storage().logBytesMax());
+        parts.surroundings().logBytesMax(logBytesMax);
         var replica = own(LocalReplica.start(new LocalReplica.Parts(
-                replicaConfig(url),
+                replicaConfig(url, logBytesMax),
                 parts.store(),
                 listener -> ZooKeeperLog.open(
                         connection, log, LogConfig.of(entryBytesMax), Optional.of(parts.readIndexes()), listener),
@@ -390,11 +394,11 @@ final class ClusterJoin {
         }
     }
 
-    private ReplicaConfig replicaConfig(String url) {
+    private ReplicaConfig replicaConfig(String url, long logBytesMax) {
         var waiting = ReplicaConfig.Waiting.DEFAULT;
         return ReplicaConfig.of(parts.self().node(), url)
                 .withExpectedNodes(parts.config().zookeeper().expectedNodes())
-                .withLogBytesMax(parts.config().storage().logBytesMax())
+                .withLogBytesMax(logBytesMax)
                 .withHistory(new ReplicaConfig.History(
                         parts.config().history().age(), parts.config().history().revisions()))
                 .withWaiting(new ReplicaConfig.Waiting(
