@@ -34,6 +34,15 @@
   # True or false, PARLEY_CLUSTER_MAY_BEGIN
   #may-begin: true
 
+  # 3 or 5: the cluster promotes nodes that have joined until it has this many voters in its embedded ZooKeeper,
+  # and replaces voters that stay down. Without it, voters change only by command.
+  # A number, PARLEY_CLUSTER_VOTERS
+  #voters:
+
+  # With cluster.voters, how long a voter may be down before a live node gets its vote; 1s to 168h.
+  # A duration, PARLEY_CLUSTER_REPLACE_AFTER
+  #replace-after: 10m
+
 #data:
   # Holds all data of the node. One process at a time can use it.
   # A path, PARLEY_DATA_DIRECTORY

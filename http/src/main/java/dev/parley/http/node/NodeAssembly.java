@@ -25,6 +25,7 @@ import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.StoreFiles;
+import dev.parley.http.node.ensemble.VoterAutopilot;
 import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.process.ProcessParts;
 import dev.parley.http.node.runtime.CertificateWatch;
@@ -179,6 +180,9 @@ final class NodeAssembly {
             agreed.open(self, cluster, directory, state, voters, board, gossip, faults);
             agreed.startLoops(self.node(), cluster, board.events(), gossip, outgoing);
             tls.ifPresent(ours -> follow(ours, cluster, board.events()));
+            config.voters()
+                    .map(settings -> new VoterAutopilot(settings, voters, replica, environment.nanos()))
+                    .ifPresent(autopilot -> loops.part("voters").execute(() -> autopilot.run(stop)));
         } catch (RuntimeException failure) {
             http.handle((listening, refused) -> listening).join();
             throw failure;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 final class VoterChangeTest {
 
-    private static final int NODES = 6;
+    private static final int NODES = 5;
 
     @TempDir
     Path directory;
@@ -124,6 +124,24 @@ final class VoterChangeTest {
         awaitVoters(5, "n2", "n4");
         change(5, "n3:promote");
         awaitVoters(5, "n2", "n3", "n4");
+        stopWriter();
+        assertNothingLost(4);
+    }
+
+    @Test
+    void aClusterKeepsTheConfiguredNumberOfVoters() throws InterruptedException {
+        commonFlags.put("cluster.voters", "3");
+        commonFlags.put("cluster.replace-after", "2s");
+        start(1, Map.of());
+        awaitReady(1);
+        writer.start();
+        join(2, 1);
+        join(3, 1);
+        awaitVoters(1, "n1", "n2", "n3");
+
+        nodes.remove(1).close();
+        join(4, 2);
+        awaitVoters(4, "n2", "n3", "n4");
         stopWriter();
         assertNothingLost(4);
     }

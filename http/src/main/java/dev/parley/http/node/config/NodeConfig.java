@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param secret empty: the one in the identity directory, or a new one
  * @param otherSecrets admitted beside it while the cluster exchanges its secret
  * @param tls empty: plain text
+ * @param voters empty: the voters change only by command
  */
 public record NodeConfig(
         Optional<String> nodeId,
@@ -31,6 +32,7 @@ public record NodeConfig(
         HookSettings hooks,
         Optional<TlsSettings> tls,
         ZooKeeperSettings zookeeper,
+        Optional<VoterSettings> voters,
         StorageSettings storage,
         HistorySettings history,
         RequestLimits limits,
@@ -55,6 +57,7 @@ public record NodeConfig(
                 hooks,
                 tls,
                 settings,
+                voters,
                 storage,
                 history,
                 limits,
@@ -114,6 +117,7 @@ public record NodeConfig(
                 HookSettings.from(sources),
                 tls,
                 zookeeper,
+                VoterSettings.from(sources),
                 StorageSettings.from(sources),
                 HistorySettings.from(sources),
                 LimitSettings.from(sources),

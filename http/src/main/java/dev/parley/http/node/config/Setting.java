@@ -46,6 +46,17 @@ public enum Setting {
             "true",
             "Whether this node may begin the cluster when an external ZooKeeper has no log of it yet."
                     + " Set it to false for nodes that are added later."),
+    CLUSTER_VOTERS(
+            "cluster.voters",
+            SettingType.COUNT,
+            "",
+            "3 or 5: the cluster promotes nodes that have joined until it has this many voters in its embedded ZooKeeper,"
+                    + " and replaces voters that stay down. Without it, voters change only by command."),
+    CLUSTER_REPLACE_AFTER(
+            "cluster.replace-after",
+            SettingType.DURATION,
+            "10m",
+            "With cluster.voters, how long a voter may be down before a live node gets its vote; 1s to 168h."),
     DATA_DIRECTORY(
             "data.directory",
             SettingType.PATH,

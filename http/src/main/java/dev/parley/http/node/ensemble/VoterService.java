@@ -66,7 +66,7 @@ public final class VoterService implements Voters {
         return overridesPeers;
     }
 
-    private Set<String> liveNodes() {
+    Set<String> liveNodes() {
         Set<String> live = new HashSet<>(facts.alive());
         live.removeAll(facts.suspected());
         return live;
