@@ -315,6 +315,8 @@ maintenance:
     {id: getMemberScrub, does: Show how the verification of a member goes, ask: /v1/members/n1/scrub, 200: Scrub}
   GET /v1/backup:
     {id: downloadBackup, does: Download a backup, query: [read], 200: {"*/*": bytes}}
+  GET /v1/backup/log:
+    {id: readBackupLog, does: Read the newest log entries for a continuous backup, query: [after, timeout], 200: {"*/*": bytes}}
   POST /v1/restore:
     {id: restorePrefix, does: Take a prefix back to a revision, query: [timeout], body: Restore, example: {prefix: app/, revision: 1}, 200: Restored}
   POST /v1/compact:

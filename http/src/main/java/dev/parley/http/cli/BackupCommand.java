@@ -1,38 +1,69 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.backup.BackupDownload;
+import dev.parley.http.cli.backup.BackupFollower;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeUrl;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.console.KeyFile;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.ProgressLine;
-import dev.parley.http.node.directory.OfflineMaintenance;
+import dev.parley.http.message.Durations;
+import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveKey;
-import dev.parley.store.backup.SealingStream;
+import dev.parley.store.backup.continuous.BackupRefusal;
+import dev.parley.store.backup.continuous.BackupWriter;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code parley backup}: the state of a running node as one file, which is there only when it is whole and verified. */
-@Command(name = "backup", description = "Copies the state of a running node into one file, and verifies it.")
+@Command(
+        name = "backup",
+        description =
+                "Copies the state of a running node into one file, and verifies it. With --follow, keeps a continuous backup.")
 final class BackupCommand extends AskingCommand {
-    @Option(names = "--out", paramLabel = "<file>", required = true, description = "Where to; must not exist.")
-    Path out = Path.of("");
+    @Option(names = "--out", paramLabel = "<file>", description = "Where to; must not exist.")
+    Path file = Path.of("");
+
+    @Option(
+            names = "--follow",
+            paramLabel = "<directory>",
+            description = "Instead of --out: keeps full backups and every later change there, until it is stopped.")
+    Path directory = Path.of("");
+
+    @Option(
+            names = "--keep",
+            paramLabel = "<duration>",
+            description = "With --follow: how far back a restore can go; 168h by default.")
+    String keep = "168h";
+
+    @Option(
+            names = "--full-every",
+            paramLabel = "<duration>",
+            description = "With --follow: the time between full backups; 24h by default.")
+    String fullEvery = "24h";
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
 
     @Option(names = "--stale", description = "What this one node has, without asking the others.")
     boolean stale;
@@ -46,6 +77,52 @@ final class BackupCommand extends AskingCommand {
 
     @Override
     public void run() {
+        if (isGiven("--out") == isGiven("--follow")) {
+            throw new CommandFailure(ExitCode.USAGE, "give either --out <file> or --follow <directory>");
+        }
+        if (isGiven("--follow")) {
+            follow();
+        } else if (isGiven("--keep") || isGiven("--full-every")) {
+            throw new CommandFailure(ExitCode.USAGE, "--keep and --full-every need --follow");
+        } else {
+            backUp(file);
+        }
+    }
+
+    private boolean isGiven(String flag) {
+        return spec.commandLine().getParseResult().hasMatchedOption(flag);
+    }
+
+    private void follow() {
+        if (stale) {
+            throw new CommandFailure(ExitCode.USAGE, "--stale cannot be combined with --follow");
+        }
+        var schedule = new BackupFollower.Schedule(duration("--keep", keep), duration("--full-every", fullEvery));
+        List<NodeUrl> nodes = endpoint.nodes(terminal);
+        try (BackupWriter writer = BackupWriter.open(directory, key(), new SecureRandom())) {
+            new BackupFollower(
+                            terminal,
+                            nodes,
+                            directory,
+                            writer,
+                            schedule,
+                            NodeEnvironment.real().epochMillis())
+                    .run();
+        } catch (BackupRefusal refusal) {
+            throw new CommandFailure(ExitCode.FAILED, "cannot back up into " + directory + ": " + refusal.getMessage());
+        } catch (IOException failure) {
+            throw FileFailure.of(failure);
+        }
+    }
+
+    private static Duration duration(String flag, String text) {
+        return Durations.parse(text)
+                .filter(duration -> duration.toSeconds() >= 1)
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.USAGE, flag + " must be a duration of 1s or more, such as 90m or 48h, was " + text));
+    }
+
+    private void backUp(Path out) {
         if (Files.exists(out)) {
             throw new CommandFailure(ExitCode.FAILED, out + " is there already; nothing was written");
         }
@@ -57,11 +134,14 @@ final class BackupCommand extends AskingCommand {
             progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
             try {
                 var headers = endpoint.download(
-                        terminal, "/v1/backup" + (stale ? "?consistency=stale" : ""), partial, copy(key));
+                        terminal,
+                        "/v1/backup" + (stale ? "?consistency=stale" : ""),
+                        partial,
+                        BackupDownload.copy(key));
                 progress.reading("verifying", Files.size(partial));
-                keep(new ArchiveFile(partial, key));
+                keep(new ArchiveFile(partial, key), out);
                 progress.end();
-                tell(headers.firstValue("Parley-Revision").orElse("0"));
+                tell(headers.firstValue("Parley-Revision").orElse("0"), out);
             } finally {
                 Files.deleteIfExists(partial);
             }
@@ -78,43 +158,16 @@ final class BackupCommand extends AskingCommand {
         }
     }
 
-    /** What is to be encrypted reaches the disk in no other form. */
-    private static Endpoint.Copy copy(Optional<ArchiveKey> key) {
-        return (body, file) -> {
-            if (key.isEmpty()) {
-                body.transferTo(file);
-                return;
-            }
-            byte[] salt = new byte[SealingStream.SALT_BYTES];
-            new SecureRandom().nextBytes(salt);
-            var sealing = new SealingStream(file, key.get(), salt);
-            body.transferTo(sealing);
-            sealing.finish();
-        };
-    }
-
-    private void keep(ArchiveFile archive) throws IOException {
+    private void keep(ArchiveFile archive, Path out) throws IOException {
+        BackupDownload.complete(archive);
         Path partial = archive.path();
-        List<String> findings;
-        try {
-            findings = OfflineMaintenance.verify(archive).findings();
-        } catch (StartFailure unreadable) {
-            throw new CommandFailure(ExitCode.FAILED, unreadable.getMessage());
-        }
-        if (!findings.isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, "what came is no whole backup: " + findings.getFirst() + "; nothing was kept");
-        }
-        try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
         Files.move(partial, out, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel directory = FileChannel.open(out.toAbsolutePath().getParent())) {
             directory.force(true);
         }
     }
 
-    private void tell(String revision) throws IOException {
+    private void tell(String revision, Path out) throws IOException {
         long bytes = Files.size(out);
         ObjectNode json = Endpoint.JSON.createObjectNode();
         json.put("file", out.toString())

@@ -4,12 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.console.KeyFile;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.PrintingCommand;
 import dev.parley.http.cli.output.ProgressLine;
 import dev.parley.http.node.directory.OfflineMaintenance;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.continuous.BackupDirectory;
+import dev.parley.store.backup.continuous.BackupRefusal;
+import dev.parley.store.storage.StoreFailure;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -19,8 +24,9 @@ import picocli.CommandLine.Parameters;
 /** {@code parley verify}: whether every byte on disk is the one that was written. */
 @Command(
         name = "verify",
-        description = "Verifies a backup, or the data directory of a node that does not run. Reads every byte and"
-                + " compares every hash. Exit 1 when one does not fit.")
+        description =
+                "Verifies a backup, a continuous backup, or the data directory of a node that does not run. Reads every byte and"
+                        + " compares every hash. Exit 1 when one does not fit.")
 final class VerifyCommand extends PrintingCommand {
     @Parameters(paramLabel = "<directory|archive>")
     Path path = Path.of("");
@@ -32,7 +38,15 @@ final class VerifyCommand extends PrintingCommand {
         super(terminal);
     }
 
-    private OfflineMaintenance.Verified verified() {
+    private OfflineMaintenance.Verified verified() throws IOException {
+        if (BackupDirectory.isAt(path)) {
+            try {
+                BackupDirectory backup = BackupDirectory.open(path, key.key());
+                return new OfflineMaintenance.Verified(backup.describe(), backup.verify());
+            } catch (BackupRefusal | StoreFailure refusal) {
+                throw new CommandFailure(ExitCode.FAILED, "cannot verify " + path + ": " + refusal.getMessage());
+            }
+        }
         try (var progress = new ProgressLine(terminal)) {
             progress.reading("verifying", path.toFile().isFile() ? path.toFile().length() : 0);
             return OfflineMaintenance.verify(key.of(path));
@@ -63,6 +77,8 @@ final class VerifyCommand extends PrintingCommand {
                                         ? "one place"
                                         : verified.findings().size() + " places"));
             }
+        } catch (IOException failure) {
+            throw FileFailure.of(failure);
         } catch (StartFailure failure) {
             throw new CommandFailure(ExitCode.FAILED, failure.getMessage());
         }

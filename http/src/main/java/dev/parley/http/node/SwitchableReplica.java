@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.log.LogTail;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import java.time.Duration;
@@ -162,6 +163,11 @@ final class SwitchableReplica implements Replica {
     @Override
     public Optional<StateView> view() {
         return behind().view();
+    }
+
+    @Override
+    public Optional<LogTail> logTail() {
+        return behind().logTail();
     }
 
     @Override

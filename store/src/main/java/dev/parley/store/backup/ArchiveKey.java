@@ -1,5 +1,9 @@
 package dev.parley.store.backup;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -44,8 +48,33 @@ public final class ArchiveKey {
     }
 
     /** Tells keys apart without telling the key. */
-    String fingerprint() {
+    public String fingerprint() {
         return HexFormat.of().formatHex(mac("fingerprint".getBytes(StandardCharsets.US_ASCII)), 0, FINGERPRINT_BYTES);
+    }
+
+    /**
+     * Encrypts content that fits in memory, in the format of an encrypted archive.
+     *
+     * @param salt {@value SealingStream#SALT_BYTES} random bytes
+     */
+    public byte[] seal(byte[] content, byte[] salt) {
+        var out = new ByteArrayOutputStream();
+        try (var sealing = new SealingStream(out, this, salt)) {
+            sealing.write(content);
+            sealing.finish();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return out.toByteArray();
+    }
+
+    /** The inverse of {@link #seal}; empty if the bytes were changed, or were encrypted with another key. */
+    public Optional<byte[]> unseal(byte[] sealed) {
+        try (var in = new UnsealingStream(new ByteArrayInputStream(sealed), this)) {
+            return Optional.of(in.readAllBytes());
+        } catch (IOException damaged) {
+            return Optional.empty();
+        }
     }
 
     /**

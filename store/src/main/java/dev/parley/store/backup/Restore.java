@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -38,13 +39,19 @@ public final class Restore {
      * @throws StoreFailure when the disk fails; {@code tables} is not there then
      */
     public static Result into(ArchiveFile archive, Path tables, UUID store, UUID log) {
+        return into(archive, tables, store, log, extracted -> {});
+    }
+
+    /** As the other, but {@code replay} may bring the extracted tables forward before they begin the new cluster. */
+    public static Result into(ArchiveFile archive, Path tables, UUID store, UUID log, Consumer<Path> replay) {
         return switch (Archive.verify(archive)) {
             case Verdict.Damaged damaged -> new Result.Refused(damaged);
-            case Verdict.Sound(Contents contents) -> new Result.Restored(contents, write(archive, tables, store, log));
+            case Verdict.Sound(Contents contents) ->
+                new Result.Restored(contents, write(archive, tables, store, log, replay));
         };
     }
 
-    private static Position write(ArchiveFile archive, Path tables, UUID store, UUID log) {
+    private static Position write(ArchiveFile archive, Path tables, UUID store, UUID log, Consumer<Path> replay) {
         Path aside = tables.resolveSibling(tables.getFileName() + ".restoring");
         try {
             Files.createDirectory(aside);
@@ -52,6 +59,7 @@ public final class Restore {
                 if (Archive.extract(archive, aside) instanceof Verdict.Damaged damaged) {
                     throw new StoreFailure(archive + " changed while it was read: " + damaged);
                 }
+                replay.accept(aside);
                 Position position = TableMigration.toCluster(aside, store, log, RestoreCleanup::begin);
                 Files.move(aside, tables, StandardCopyOption.ATOMIC_MOVE);
                 Archive.sync(tables.toAbsolutePath().getParent());

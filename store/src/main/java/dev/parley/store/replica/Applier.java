@@ -18,10 +18,10 @@ import dev.parley.store.view.ClusterState;
 import java.util.List;
 
 /** Turns stored entries into state, one after the other, and publishes each. */
-final class Applier {
+public final class Applier {
     /** What an entry means. */
     @FunctionalInterface
-    interface Machine {
+    public interface Machine {
         Applied apply(StateMap map, long index, int entryBytes, LogEntry entry);
 
         /** That of the product, for one replica. */
@@ -32,7 +32,7 @@ final class Applier {
     }
 
     /** What became of an entry. */
-    sealed interface Step {
+    public sealed interface Step {
         record Done(Applied applied, List<RevisionRecord> revisions) implements Step {}
 
         /** It was not applied, and nothing after it can be. */
@@ -45,7 +45,7 @@ final class Applier {
     /** What the cluster agreed on; 0 when it has to be read from the state. */
     private int agreedLevel;
 
-    Applier(StateStore store, Machine machine) {
+    public Applier(StateStore store, Machine machine) {
         this.store = store;
         this.machine = machine;
     }
@@ -55,7 +55,7 @@ final class Applier {
         agreedLevel = 0;
     }
 
-    Step apply(StoredEntry stored) {
+    public Step apply(StoredEntry stored) {
         if (agreedLevel == 0) {
             agreedLevel = ClusterState.formatLevel(store.map());
         }

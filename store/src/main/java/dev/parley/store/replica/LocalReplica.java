@@ -6,6 +6,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogEvent;
+import dev.parley.store.log.LogTail;
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
@@ -247,6 +248,11 @@ public final class LocalReplica implements Replica, AutoCloseable {
     }
 
     // -- the node -------------------------------------------------------------------------------------------------
+
+    @Override
+    public Optional<LogTail> logTail() {
+        return Optional.of(owner.logTail());
+    }
 
     @Override
     public Status status() {

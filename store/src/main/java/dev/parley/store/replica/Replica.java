@@ -4,6 +4,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.log.LogTail;
 import dev.parley.store.storage.StateView;
 import java.time.Duration;
 import java.util.List;
@@ -111,6 +112,11 @@ public interface Replica {
     Optional<StateView> view();
 
     Status status();
+
+    /** The entries that this node applied last; empty while it does not follow the log. */
+    default Optional<LogTail> logTail() {
+        return Optional.empty();
+    }
 
     /**
      * The result of a wait for a change.

@@ -2,12 +2,15 @@ package dev.parley.store.replica;
 
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogEvent.StoredEntry;
+import dev.parley.store.log.LogPage.AppliedEntry;
+import dev.parley.store.log.LogTail;
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.view.ClusterState;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -33,6 +36,7 @@ final class ReplicaCore {
     private final BatchSender sender;
     private final LogPoller poller;
     private final Applier applier;
+    private final LogTail tail;
     private final ChangeHub changes;
     private final ReadAge readAge;
     private final LogQuota quota;
@@ -74,6 +78,7 @@ final class ReplicaCore {
         sender = new BatchSender(queue, pipeline, barriers, batchBytesMax);
         poller = new LogPoller(log);
         applier = new Applier(store, machine);
+        tail = new LogTail(log.id(), store.position().applied().value());
         changes = new ChangeHub(bounds.interestsMax(), store.position().revision());
         readAge = new ReadAge(startNanos);
         readIndexes = new ReadIndexRequests(log, barriers);
@@ -113,6 +118,11 @@ final class ReplicaCore {
     /** Takes the reads of this node. */
     ReadAdmission reads() {
         return readAdmission;
+    }
+
+    /** Unlike the core, the tail may be used by any thread. */
+    LogTail logTail() {
+        return tail;
     }
 
     /** Notifies the interest of the next change, or at once of one that it missed. */
@@ -297,13 +307,18 @@ final class ReplicaCore {
                     fail(what, detail);
                     return;
                 }
-                case Applier.Step.Done done -> onApplied(done);
+                case Applier.Step.Done done -> onApplied(entry, done);
             }
         }
         answerReached();
     }
 
-    private void onApplied(Applier.Step.Done done) {
+    private void onApplied(StoredEntry entry, Applier.Step.Done done) {
+        // Before the first tick of a leader there is no agreed time, and revisions carry their writer's clock.
+        long atMillis = done.revisions().isEmpty()
+                ? ClusterState.timeMillis(store.map())
+                : done.revisions().getLast().atMillis();
+        tail.append(new AppliedEntry(store.position().revision(), atMillis, entry.content()), nowNanos);
         queue.putBack(pipeline.applied(appliedIndex(), done.applied()));
         changes.changed(done.revisions());
         duties.applied(done, nowNanos);
@@ -350,6 +365,7 @@ final class ReplicaCore {
         }
         recovery.install(incoming);
         applier.stateReplaced();
+        tail.restartAfter(appliedIndex());
         barriers.restart();
         readIndexes.restart();
         changes.stateReplaced(store.position().revision());

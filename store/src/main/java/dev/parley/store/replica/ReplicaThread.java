@@ -1,5 +1,6 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.log.LogTail;
 import dev.parley.store.log.ReplicatedLog;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.storage.FullDiskWait;
@@ -94,6 +95,10 @@ final class ReplicaThread implements AutoCloseable {
     /** Nanoseconds since this object was made, so that times can be compared without regard to overflow. */
     long now() {
         return nanos.getAsLong() - originNanos;
+    }
+
+    LogTail logTail() {
+        return core.logTail();
     }
 
     Life life() {

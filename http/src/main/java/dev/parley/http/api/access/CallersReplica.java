@@ -13,6 +13,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.log.LogTail;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.CommandNeeds;
@@ -129,6 +130,11 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
     @Override
     public Optional<StateView> view() {
         return replica.view();
+    }
+
+    @Override
+    public Optional<LogTail> logTail() {
+        return replica.logTail();
     }
 
     @Override

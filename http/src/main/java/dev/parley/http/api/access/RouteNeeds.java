@@ -69,7 +69,7 @@ final class RouteNeeds {
                         verb == Verb.READ ? verb : Verb.MANAGE,
                         AccessKind.CONFIG,
                         KeyRange.prefix(PathKeys.ofPath(rest).bytes())));
-            case "/v1/backup" -> List.of(Need.ofCluster(Verb.MANAGE));
+            case "/v1/backup", "/v1/backup/log" -> List.of(Need.ofCluster(Verb.MANAGE));
             // Who made a hook may see and delete it, so what that takes is asked for with the hook at hand.
             case "/v1/hooks/<id>" ->
                 request.method().equals("PUT")

@@ -20,6 +20,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 
 /** {@code /v1/backup}: the state of this moment as one archive, while reads and writes go on. One at a time in the cluster. */
 public final class BackupResource implements Resource {
@@ -30,6 +31,7 @@ public final class BackupResource implements Resource {
     private final Replica replica;
     private final Checkpoints checkpoints;
     private final Environment ambient;
+    private final BackupLogResource log;
     private final Semaphore here = new Semaphore(1);
 
     public BackupResource(String cluster, Replica replica, Checkpoints checkpoints, Environment ambient) {
@@ -37,11 +39,13 @@ public final class BackupResource implements Resource {
         this.replica = replica;
         this.checkpoints = checkpoints;
         this.ambient = ambient;
+        this.log = new BackupLogResource(replica, ambient);
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/backup", true).on("GET", this::get));
+        return Stream.concat(Stream.of(Route.of("/v1/backup", true).on("GET", this::get)), log.routes().stream())
+                .toList();
     }
 
     private Answer get(Request request, String rest) {

@@ -6,6 +6,8 @@ import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.Restore;
+import dev.parley.store.backup.continuous.LogReplay;
+import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
@@ -19,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** What is done to the data directory of a node that does not run. */
@@ -39,7 +42,12 @@ public final class OfflineMaintenance {
     // -- restore ----------------------------------------------------------------------------------------------------
 
     /** @param revision the newest one of the state in the directory */
-    public record Restored(String cluster, UUID log, Archive.Contents contents, long revision) {}
+    public record Restored(String cluster, UUID log, Archive.Contents contents, long revision) {
+        /** The revision of the old cluster whose state was restored. */
+        public long sourceRevision() {
+            return revision - RevisionGap.SIZE;
+        }
+    }
 
     /**
      * Makes an archive the first node of a new cluster.
@@ -49,6 +57,15 @@ public final class OfflineMaintenance {
      * @throws StartFailure when it cannot be done; nothing was written then, unless the disk failed
      */
     public Restored restore(ArchiveFile archive, Path data, Optional<String> cluster) {
+        return restore(archive, extracted -> {}, data, cluster);
+    }
+
+    /** As the other, for a point in a continuous backup. */
+    public Restored restore(LogReplay replay, Path data, Optional<String> cluster) {
+        return restore(replay.base(), extracted -> replay.applyTo(extracted, ambient.nanos()), data, cluster);
+    }
+
+    private Restored restore(ArchiveFile archive, Consumer<Path> replay, Path data, Optional<String> cluster) {
         requireUnused(data);
         var contents = verified(archive);
         var log = ambient.ids().get();
@@ -59,7 +76,7 @@ public final class OfflineMaintenance {
             // Before the tables: without it they would be taken for those of a log that is gone.
             new UnfoundedLog(log, false).writeTo(identity);
             return switch (Restore.into(
-                    archive, directory.tables(), ambient.ids().get(), log)) {
+                    archive, directory.tables(), ambient.ids().get(), log, replay)) {
                 case Restore.Result.Restored(var read, Position position) ->
                     new Restored(name, log, read, position.revision());
                 case Restore.Result.Refused(var damage) ->

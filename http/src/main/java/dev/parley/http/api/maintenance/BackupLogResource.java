@@ -1,0 +1,88 @@
+package dev.parley.http.api.maintenance;
+
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Request;
+import dev.parley.store.backup.continuous.LogPageCodec;
+import dev.parley.store.log.LogPage;
+import dev.parley.store.log.LogTail;
+import dev.parley.store.replica.Replica;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+
+/**
+ * {@code /v1/backup/log}: the log entries that this node applied after an index, for a continuous backup.
+ *
+ * <p>Each request begins with a linearizable read. A node that is cut off therefore refuses, and the follower moves on; and a page that
+ * reaches the state of that read has every write that was acknowledged before the request.
+ */
+final class BackupLogResource implements Resource {
+    private static final List<String> PARAMETERS = List.of("after", "timeout");
+    private static final long TAIL_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256L << 20);
+    private static final long PAGE_BYTES = 2 << 20;
+    private static final int PAGES_IN_FLIGHT_MAX = 4;
+
+    private final Replica replica;
+    private final Environment environment;
+    private final Semaphore pages = new Semaphore(PAGES_IN_FLIGHT_MAX);
+
+    BackupLogResource(Replica replica, Environment environment) {
+        this.replica = replica;
+        this.environment = environment;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.of("/v1/backup/log", true).on("GET", this::get));
+    }
+
+    private Answer get(Request request, String rest) {
+        Params params = request.params(PARAMETERS);
+        long after = params.number("after", 0, Numbers.MAX).orElse(0L);
+        long askedAtMillis = environment.epochMillis().getAsLong();
+        Answer answer;
+        long applied;
+        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+            applied = read.view().position().applied().value();
+            answer = Answer.of(200).revision(read.revision());
+        }
+        LogTail tail = replica.logTail().orElseThrow(() -> Outcomes.refusal(Replica.Refusal.NOT_READY));
+        tail.reserve(TAIL_BYTES);
+        LogPage page = tail.read(after, PAGE_BYTES);
+        if (!pages.tryAcquire()) {
+            throw Problem.of(ProblemType.QUEUE_FULL, "Too many continuous backups are reading from this node.");
+        }
+        return answer.stream(
+                "application/octet-stream",
+                new PageBody(page.last() >= applied ? page.completeUntil(askedAtMillis - 1) : page));
+    }
+
+    private final class PageBody implements Answer.Stream {
+        private final LogPage page;
+
+        PageBody(LogPage page) {
+            this.page = page;
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            out.write(LogPageCodec.encode(page));
+        }
+
+        @Override
+        public void close() {
+            pages.release();
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package dev.parley.http.cli.backup;
+
+import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.continuous.BackupCatalog;
+import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
+import dev.parley.store.backup.continuous.BackupRefusal;
+import dev.parley.store.backup.continuous.BackupWriter;
+import dev.parley.store.log.LogPage;
+import dev.parley.store.storage.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * {@code parley backup --follow}: three loops that copy the log, take full backups, and keep the other nodes ready to take over.
+ *
+ * <p>The log is copied while a full backup is downloaded. Otherwise a long download would outlast the nodes' tails of the log, and each
+ * full backup would cause the gap that calls for the next one.
+ */
+public final class BackupFollower {
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** Under load the follower polls more often, to stay well within the nodes' tails. */
+    private static final Duration BUSY_POLL = Duration.ofMillis(100);
+
+    private static final long BUSY_BYTES = 256 << 10;
+    private static final long BEHIND_BYTES = 1 << 20;
+    private static final Duration STANDBY_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration RETRY_MAX = Duration.ofMinutes(5);
+
+    /**
+     * @param keep how far back a restore must be able to go
+     * @param fullEvery the time between full backups
+     */
+    public record Schedule(Duration keep, Duration fullEvery) {}
+
+    private final Terminal terminal;
+    private final LogSources sources;
+    private final Path directory;
+    private final BackupWriter writer;
+    private final Schedule schedule;
+    private final LongSupplier epochMillis;
+    private volatile String logProblem = "";
+    private volatile String fullProblem = "";
+    private volatile boolean connected;
+
+    public BackupFollower(
+            Terminal terminal,
+            List<NodeUrl> nodes,
+            Path directory,
+            BackupWriter writer,
+            Schedule schedule,
+            LongSupplier epochMillis) {
+        this.terminal = terminal;
+        this.sources = new LogSources(terminal, nodes);
+        this.directory = directory;
+        this.writer = writer;
+        this.schedule = schedule;
+        this.epochMillis = epochMillis;
+    }
+
+    /**
+     * Runs until the thread is interrupted, or until a failure that a retry cannot fix.
+     *
+     * @throws BackupRefusal if the directory belongs to another cluster
+     */
+    public void run() throws IOException {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var loops = new ExecutorCompletionService<Void>(threads);
+            try {
+                var unusedLog = loops.submit(this::copyLog);
+                var unusedFulls = loops.submit(this::takeFullBackups);
+                var unusedStandbys = loops.submit(this::prepareStandbys);
+                loops.take().get();
+            } finally {
+                threads.shutdownNow();
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException failed) {
+            switch (failed.getCause()) {
+                case IOException disk -> throw disk;
+                case RuntimeException refusal -> throw refusal;
+                case null, default -> throw new IllegalStateException(failed);
+            }
+        }
+    }
+
+    private Void copyLog() throws IOException, InterruptedException {
+        while (true) {
+            Duration pause = POLL;
+            try {
+                pause = copyPage();
+            } catch (CommandFailure failure) {
+                // A refusal of the very first request is a mistake in the command, such as a missing permission.
+                if (!connected && failure.exitCode() != ExitCode.UNAVAILABLE) {
+                    throw failure;
+                }
+                logProblem = report(logProblem, "cannot read the log: " + failure.getMessage());
+            }
+            List<String> problems = Stream.of(logProblem, fullProblem)
+                    .filter(problem -> !problem.isEmpty())
+                    .toList();
+            BackupStatusFile.write(directory, writer.catalog(), sources.current(), problems, epochMillis.getAsLong());
+            Thread.sleep(pause);
+        }
+    }
+
+    /** @return how long to wait before the next page */
+    private Duration copyPage() throws IOException {
+        NodeUrl previous = sources.current();
+        long after = writer.catalog().lastIndex();
+        LogPage page = sources.next(after);
+        writer.append(page);
+        if (!connected || !logProblem.isEmpty() || !previous.equals(sources.current())) {
+            terminal.err().println("following " + sources.current());
+        }
+        if (after > 0 && page.after() > after && !page.entries().isEmpty()) {
+            terminal.err()
+                    .println("the nodes no longer have the log entries " + (after + 1) + " to " + page.after()
+                            + "; the backup has a gap until the next full backup");
+        }
+        connected = true;
+        logProblem = "";
+        long bytes = page.entries().stream()
+                .mapToLong(entry -> entry.content().size())
+                .sum();
+        boolean isBehind = bytes >= BEHIND_BYTES;
+        return isBehind ? Duration.ZERO : bytes >= BUSY_BYTES ? BUSY_POLL : POLL;
+    }
+
+    private Void takeFullBackups() throws IOException, InterruptedException {
+        Duration pause = POLL;
+        while (true) {
+            Thread.sleep(pause);
+            if (!connected || !logProblem.isEmpty()) {
+                continue;
+            }
+            try {
+                long began = epochMillis.getAsLong();
+                if (isFullBackupDue()) {
+                    takeFullBackup();
+                }
+                fullProblem = "";
+                // A follower that keeps falling behind must not keep a node busy with full backups all the time.
+                long took = epochMillis.getAsLong() - began;
+                pause = Duration.ofMillis(Math.clamp(took, POLL.toMillis(), RETRY_MAX.toMillis()));
+            } catch (CommandFailure failure) {
+                fullProblem = report(fullProblem, "cannot take a full backup: " + failure.getMessage());
+                pause = Duration.ofMillis(Math.min(2 * pause.toMillis(), RETRY_MAX.toMillis()));
+            }
+            writer.retainSince(epochMillis.getAsLong() - schedule.keep().toMillis());
+        }
+    }
+
+    private boolean isFullBackupDue() throws IOException {
+        BackupCatalog catalog = writer.catalog();
+        if (catalog.fulls().isEmpty() || catalog.lacksFullBackup()) {
+            return true;
+        }
+        List<String> lost = writer.lostPieces();
+        lost.forEach(terminal.err()::println);
+        long age = epochMillis.getAsLong() - catalog.fulls().getLast().takenAtMillis();
+        return !lost.isEmpty() || age >= schedule.fullEvery().toMillis();
+    }
+
+    private void takeFullBackup() throws IOException {
+        ArchiveFile archive = writer.download();
+        try {
+            PrivateFiles.create(archive.path());
+            sources.endpoint()
+                    .download(terminal, "/v1/backup?timeout=30s", archive.path(), BackupDownload.copy(archive.key()));
+            FullPiece full = writer.addFull(BackupDownload.complete(archive));
+            terminal.err().println("full backup of revision " + full.revision() + ", verified: " + full.name());
+        } finally {
+            Files.deleteIfExists(archive.path());
+        }
+    }
+
+    private Void prepareStandbys() throws InterruptedException {
+        while (true) {
+            sources.prepareStandbys();
+            Thread.sleep(STANDBY_INTERVAL);
+        }
+    }
+
+    /** Prints a problem unless it is the same as before, and returns it. */
+    private String report(String previous, String problem) {
+        if (!problem.equals(previous)) {
+            terminal.err().println(problem + "; retrying");
+        }
+        return problem;
+    }
+}

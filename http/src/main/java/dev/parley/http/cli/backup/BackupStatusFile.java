@@ -1,0 +1,34 @@
+package dev.parley.http.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.store.backup.continuous.BackupCatalog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.List;
+
+/** {@code status.json}, from which monitoring learns how much a restore would lose. It describes only what can be restored. */
+final class BackupStatusFile {
+    private BackupStatusFile() {}
+
+    static void write(Path directory, BackupCatalog catalog, NodeUrl node, List<String> problems, long nowMillis)
+            throws IOException {
+        ObjectNode status = Endpoint.JSON
+                .createObjectNode()
+                .put("updated_at", Instant.ofEpochMilli(nowMillis).toString())
+                .put("node", node.toString());
+        catalog.newestChain().ifPresent(chain -> {
+            long until = chain.segments().isEmpty() ? chain.full().takenAtMillis() : chain.completeUntilMillis();
+            status.put("revision", chain.lastRevision())
+                    .put("complete_until", Instant.ofEpochMilli(until).toString())
+                    .put("lag_seconds", Math.max(0, nowMillis - until) / 1000.0);
+        });
+        problems.forEach(status.putArray("problems")::add);
+        Path partial = Files.writeString(directory.resolve("status.json.partial"), status + "\n");
+        Files.move(partial, directory.resolve("status.json"), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

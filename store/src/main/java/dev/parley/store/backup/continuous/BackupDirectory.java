@@ -1,0 +1,158 @@
+package dev.parley.store.backup.continuous;
+
+import dev.parley.store.backup.Archive;
+import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.ArchiveKey;
+import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
+import dev.parley.store.backup.continuous.BackupCatalog.Piece;
+import dev.parley.store.backup.continuous.BackupCatalog.RestoreChain;
+import dev.parley.store.backup.continuous.BackupCatalog.SegmentPiece;
+import dev.parley.store.log.LogPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A continuous backup as of one version of its catalog, for reading. A follower may go on writing to the directory meanwhile. */
+public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog catalog) {
+    static final Pattern PIECE_NAME = Pattern.compile("full-\\d{16,}-\\d+\\.backup|log-\\d{16,}\\.segment");
+
+    /** Whether the path is a directory with a catalog or with pieces. */
+    public static boolean isAt(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(path)) {
+            return files.map(file -> file.getFileName().toString())
+                    .anyMatch(name -> name.equals(CatalogFile.NAME)
+                            || PIECE_NAME.matcher(name).matches());
+        }
+    }
+
+    /** @throws BackupRefusal if the catalog is unusable, or the key is not the one of this backup */
+    public static BackupDirectory open(Path path, Optional<ArchiveKey> key) throws IOException {
+        BackupCatalog catalog = CatalogFile.read(path);
+        Optional<String> needed = catalog.keyFingerprint();
+        if (needed.equals(key.map(ArchiveKey::fingerprint))) {
+            return new BackupDirectory(path, key, catalog);
+        }
+        if (needed.isEmpty()) {
+            throw new BackupRefusal("the backup is not encrypted; leave out --key-file");
+        }
+        throw new BackupRefusal(
+                key.isEmpty()
+                        ? "the backup is encrypted; give its key with --key-file"
+                        : "the backup needs the key " + needed.get() + ", and the key file has "
+                                + key.get().fingerprint());
+    }
+
+    /** What the directory holds, for operators. */
+    public String describe() {
+        return "continuous backup of " + catalog.pieces().size() + " pieces, " + catalog.describeRanges();
+    }
+
+    /** Reads every piece, and returns a sentence for each one that is missing or damaged. */
+    public List<String> verify() throws IOException {
+        List<String> findings = new ArrayList<>();
+        for (Piece piece : catalog.pieces()) {
+            damage(piece).ifPresent(findings::add);
+        }
+        return findings;
+    }
+
+    /**
+     * Finds and verifies the pieces that lead to a point. If a full backup is damaged, an older one with more segments takes its place.
+     *
+     * @throws BackupRefusal if the backup does not contain the point, or a piece that is needed for it is missing or damaged
+     */
+    public LogReplay replayTo(RecoveryPoint point) throws IOException {
+        List<String> findings = new ArrayList<>();
+        for (RestoreChain chain : catalog.chainsTo(point)) {
+            Optional<String> damage = damage(chain.full());
+            if (damage.isEmpty()) {
+                readUpTo(chain, point, page -> {});
+                return new LogReplay(this, chain, point, List.copyOf(findings));
+            }
+            findings.add(damage.get());
+        }
+        throw new BackupRefusal(
+                findings.isEmpty()
+                        ? "the backup does not contain " + point + "; it holds " + catalog.describeRanges()
+                        : String.join("; ", findings));
+    }
+
+    /** Reads the pages of a chain up to the first one that reaches the point, so that damage after the point does not matter. */
+    void readUpTo(RestoreChain chain, RecoveryPoint point, Consumer<LogPage> reader) throws IOException {
+        if (point.endsWith(chain.full().revision(), chain.full().takenAtMillis())) {
+            return;
+        }
+        for (SegmentPiece segment : chain.segmentsToReplay()) {
+            boolean goesOn = read(segment, page -> {
+                reader.accept(page);
+                return !reaches(page, point);
+            });
+            if (!goesOn) {
+                return;
+            }
+        }
+    }
+
+    private static boolean reaches(LogPage page, RecoveryPoint point) {
+        return page.entries().stream().anyMatch(entry -> point.endsWith(entry.revision(), entry.atMillis()));
+    }
+
+    ArchiveFile archive(FullPiece full) {
+        return new ArchiveFile(path.resolve(full.name()), key);
+    }
+
+    /** The damage that shows without reading the file. */
+    Optional<String> absence(Piece piece) throws IOException {
+        Path file = path.resolve(piece.name());
+        if (!Files.isRegularFile(file)) {
+            return Optional.of(piece.name() + " is missing");
+        }
+        long size = Files.size(file);
+        return size < piece.bytes()
+                ? Optional.of(piece.name() + " is truncated: it has " + size + " of " + piece.bytes() + " bytes")
+                : Optional.empty();
+    }
+
+    private boolean read(SegmentPiece segment, Predicate<LogPage> reader) throws IOException {
+        Optional<String> absence = absence(segment);
+        if (absence.isPresent()) {
+            throw new BackupRefusal(absence.get());
+        }
+        return SegmentFile.read(path, segment, catalog.log().orElseThrow(), key, reader);
+    }
+
+    private Optional<String> damage(Piece piece) throws IOException {
+        try {
+            return switch (piece) {
+                case FullPiece full -> absence(full).or(() -> archiveDamage(full));
+                case SegmentPiece segment -> {
+                    read(segment, page -> true);
+                    yield Optional.empty();
+                }
+            };
+        } catch (BackupRefusal damaged) {
+            return Optional.ofNullable(damaged.getMessage());
+        }
+    }
+
+    private Optional<String> archiveDamage(FullPiece full) {
+        return switch (Archive.verify(archive(full))) {
+            case Archive.Verdict.Damaged damaged -> Optional.of(full.name() + " is damaged in " + damaged);
+            case Archive.Verdict.Sound(var contents) ->
+                contents.tables().log().equals(catalog.log())
+                                && contents.tables().position().applied().value() == full.index()
+                        ? Optional.empty()
+                        : Optional.of(full.name() + " is another backup than the catalog lists");
+        };
+    }
+}

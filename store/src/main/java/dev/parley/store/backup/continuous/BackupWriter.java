@@ -1,0 +1,231 @@
+package dev.parley.store.backup.continuous;
+
+import dev.parley.store.backup.Archive;
+import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.ArchiveKey;
+import dev.parley.store.backup.SealingStream;
+import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
+import dev.parley.store.backup.continuous.BackupCatalog.Piece;
+import dev.parley.store.backup.continuous.BackupCatalog.SegmentPiece;
+import dev.parley.store.log.LogPage;
+import dev.parley.store.storage.DurableDirectories;
+import dev.parley.store.storage.PrivateFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds pieces to a continuous backup, and removes expired ones. A piece is durable before the catalog names it, and leaves the catalog
+ * before it is deleted, so the directory can be restored after a crash at any moment. A lock file admits one writer. Thread-safe.
+ */
+public final class BackupWriter implements AutoCloseable {
+    private static final String LOCK = "LOCK";
+    private static final String DOWNLOAD = "full.partial";
+
+    /** What a directory may hold before it has a catalog. */
+    private static final Set<String> IGNORED = Set.of(LOCK, CatalogFile.PARTIAL, "lost+found");
+
+    private final Path path;
+    private final Optional<ArchiveKey> key;
+    private final RandomGenerator salts;
+    private final FileChannel lock;
+    private volatile BackupCatalog catalog;
+
+    /** Each run begins a new segment, so that it never appends to a file that was damaged in the meantime. */
+    private boolean segmentBegun;
+
+    private BackupWriter(BackupDirectory directory, RandomGenerator salts, FileChannel lock) {
+        this.path = directory.path();
+        this.key = directory.key();
+        this.catalog = directory.catalog();
+        this.salts = salts;
+        this.lock = lock;
+    }
+
+    /**
+     * Continues the backup in a directory, or begins one if the directory is empty or does not exist.
+     *
+     * @param salts must be cryptographically secure
+     * @throws BackupRefusal if the directory holds something else, needs another key, or is in use
+     */
+    public static BackupWriter open(Path path, Optional<ArchiveKey> key, RandomGenerator salts) throws IOException {
+        if (!Files.exists(path)) {
+            DurableDirectories.create(path);
+        }
+        if (!Files.isDirectory(path) || (!BackupDirectory.isAt(path) && !IGNORED.containsAll(names(path)))) {
+            throw new BackupRefusal("it is neither an empty directory nor a continuous backup");
+        }
+        FileChannel lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (!tryLock(lock)) {
+                throw new BackupRefusal("another parley backup --follow is writing to it");
+            }
+            if (!BackupDirectory.isAt(path)) {
+                CatalogFile.write(path, BackupCatalog.empty(key.map(ArchiveKey::fingerprint)));
+            }
+            var writer = new BackupWriter(BackupDirectory.open(path, key), salts, lock);
+            writer.deleteUnlisted();
+            Files.deleteIfExists(path.resolve(DOWNLOAD));
+            return writer;
+        } catch (IOException | RuntimeException failure) {
+            lock.close();
+            throw failure;
+        }
+    }
+
+    private static boolean tryLock(FileChannel lock) throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (OverlappingFileLockException heldByThisProcess) {
+            return false;
+        }
+    }
+
+    private static List<String> names(Path path) throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    public BackupCatalog catalog() {
+        return catalog;
+    }
+
+    /** A sentence for each missing or truncated piece that a restore of the latest state would need. */
+    public synchronized List<String> lostPieces() throws IOException {
+        List<Piece> needed = new ArrayList<>();
+        catalog.newestChain().ifPresent(chain -> {
+            needed.add(chain.full());
+            needed.addAll(chain.segmentsToReplay());
+        });
+        var directory = new BackupDirectory(path, key, catalog);
+        List<String> findings = new ArrayList<>();
+        for (Piece piece : needed) {
+            directory.absence(piece).ifPresent(findings::add);
+        }
+        return findings;
+    }
+
+    /**
+     * Stores a page durably. If it does not begin at the last stored entry, the catalog records a gap.
+     *
+     * @throws BackupRefusal if the page is of another log
+     */
+    public synchronized void append(LogPage page) throws IOException {
+        requireSameLog(page.log());
+        if (page.after() < catalog.lastIndex()) {
+            throw new BackupRefusal("the backup has log entries up to " + catalog.lastIndex()
+                    + ", and the cluster only up to " + page.after() + "; begin a new directory");
+        }
+        boolean continues = !catalog.segments().isEmpty() && page.after() == catalog.lastIndex();
+        if (page.entries().isEmpty()) {
+            if (continues) {
+                SegmentPiece last = catalog.segments().getLast();
+                commit(page, last.after(), last.revision(), last.bytes());
+            }
+            return;
+        }
+        SegmentPiece segment;
+        if (continues && segmentBegun && catalog.lastSegmentHasRoom()) {
+            segment = catalog.segments().getLast();
+        } else {
+            segment = new SegmentPiece(page.after(), page.after(), 0, 0, 0);
+            PrivateFiles.create(path.resolve(segment.name()));
+            DurableDirectories.force(path);
+        }
+        long bytes = SegmentFile.append(path.resolve(segment.name()), segment.bytes(), frame(page));
+        commit(page, segment.after(), page.entries().getLast().revision(), bytes);
+        segmentBegun = true;
+    }
+
+    private void commit(LogPage page, long after, long revision, long bytes) throws IOException {
+        // The clocks of the nodes differ, and what was complete stays complete.
+        long before =
+                catalog.segments().isEmpty() ? 0 : catalog.segments().getLast().completeUntilMillis();
+        long completeUntil = Math.max(before, page.completeUntilMillis());
+        commit(catalog.with(page.log(), new SegmentPiece(after, page.last(), revision, completeUntil, bytes)));
+    }
+
+    private byte[] frame(LogPage page) {
+        byte[] encoded = LogPageCodec.encode(page);
+        if (key.isEmpty()) {
+            return encoded;
+        }
+        byte[] salt = new byte[SealingStream.SALT_BYTES];
+        salts.nextBytes(salt);
+        return key.get().seal(encoded, salt);
+    }
+
+    /** Where the caller puts a full backup before it calls {@link #addFull}. */
+    public ArchiveFile download() {
+        return new ArchiveFile(path.resolve(DOWNLOAD), key);
+    }
+
+    /**
+     * Adds the verified and durable archive at {@link #download}.
+     *
+     * @throws BackupRefusal if the archive is of another log
+     */
+    public synchronized FullPiece addFull(Archive.Contents contents) throws IOException {
+        UUID log = contents.tables().log().orElseThrow(() -> new BackupRefusal("the node follows no log yet"));
+        requireSameLog(log);
+        var position = contents.tables().position();
+        var full = new FullPiece(
+                position.applied().value(),
+                position.revision(),
+                contents.takenAtMillis(),
+                Files.size(download().path()));
+        Files.move(download().path(), path.resolve(full.name()), StandardCopyOption.ATOMIC_MOVE);
+        DurableDirectories.force(path);
+        commit(catalog.with(log, full));
+        return full;
+    }
+
+    /** Deletes the pieces that are needed only for moments before the given Unix time. */
+    public synchronized void retainSince(long millis) throws IOException {
+        BackupCatalog retained = catalog.retainSince(millis);
+        if (!retained.equals(catalog)) {
+            commit(retained);
+            deleteUnlisted();
+        }
+    }
+
+    private void requireSameLog(UUID log) {
+        if (!catalog.log().orElse(log).equals(log)) {
+            throw new BackupRefusal(
+                    "it is the backup of another cluster, or of this one before a restore or a recovery;"
+                            + " begin a new directory");
+        }
+    }
+
+    private void commit(BackupCatalog next) throws IOException {
+        CatalogFile.write(path, next);
+        catalog = next;
+    }
+
+    private void deleteUnlisted() throws IOException {
+        Set<String> listed = catalog.pieces().stream().map(Piece::name).collect(Collectors.toSet());
+        for (String name : names(path)) {
+            if (BackupDirectory.PIECE_NAME.matcher(name).matches() && !listed.contains(name)) {
+                Files.delete(path.resolve(name));
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

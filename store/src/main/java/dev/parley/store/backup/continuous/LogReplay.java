@@ -1,0 +1,165 @@
+package dev.parley.store.backup.continuous;
+
+import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.continuous.BackupCatalog.RestoreChain;
+import dev.parley.store.command.LogEntry;
+import dev.parley.store.log.LogEvent.StoredEntry;
+import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.LogPage;
+import dev.parley.store.log.LogPage.AppliedEntry;
+import dev.parley.store.replica.Applier;
+import dev.parley.store.state.StateMachine;
+import dev.parley.store.state.StateMachine.Applied;
+import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.table.TableConfig;
+import dev.parley.store.table.TableStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/** Brings the tables of a full backup forward to a recovery point, by applying log entries with the code that the nodes use. */
+public final class LogReplay {
+    private static final long FLUSH_POLL_NANOS = 2_000_000;
+
+    private final BackupDirectory directory;
+    private final RestoreChain chain;
+    private final RecoveryPoint point;
+    private final List<String> bypassed;
+
+    LogReplay(BackupDirectory directory, RestoreChain chain, RecoveryPoint point, List<String> bypassed) {
+        this.directory = directory;
+        this.chain = chain;
+        this.point = point;
+        this.bypassed = bypassed;
+    }
+
+    /** The full backup from which the replay starts. */
+    public ArchiveFile base() {
+        return directory.archive(chain.full());
+    }
+
+    /** What is wrong with the newer full backups that could not be used. */
+    public List<String> bypassed() {
+        return bypassed;
+    }
+
+    /**
+     * @param tables the extracted files of {@link #base}
+     * @param nanos a monotonic clock
+     * @throws StoreFailure if the disk fails, or an entry cannot be applied as the cluster applied it
+     */
+    public void applyTo(Path tables, LongSupplier nanos) {
+        Optional<StoredEntry> firstAfterPoint;
+        try (TableStore store = open(tables)) {
+            var run = new Run(store, nanos);
+            directory.readUpTo(chain, point, run::apply);
+            flush(store, nanos);
+            firstAfterPoint = run.firstAfterPoint;
+        } catch (IOException | BackupRefusal failure) {
+            throw new StoreFailure("cannot replay " + directory.path() + ": " + failure.getMessage(), failure);
+        }
+        if (point instanceof RecoveryPoint.ByRevision(long wanted) && firstAfterPoint.isPresent()) {
+            applyPart(tables, firstAfterPoint.get(), wanted, nanos);
+        }
+    }
+
+    /**
+     * A batch makes many revisions, and the wanted one may lie in its middle. Only applying the batch shows which command makes which
+     * revision, so a trial comes first. Closing the store without a flush discards the trial.
+     */
+    private static void applyPart(Path tables, StoredEntry entry, long wanted, LongSupplier nanos) {
+        List<StateMachine.Answer> answers;
+        try (TableStore trial = open(tables)) {
+            if (!(apply(new Applier(trial, Applier.Machine.real()), entry) instanceof Applied.Batch batch)) {
+                return;
+            }
+            answers = batch.answers();
+        }
+        int commands = (int) answers.stream()
+                .takeWhile(answer -> answer.revision() <= wanted)
+                .count();
+        Applier.Machine machine = Applier.Machine.real();
+        try (TableStore store = open(tables)) {
+            apply(
+                    new Applier(
+                            store,
+                            (map, index, bytes, whole) -> machine.apply(map, index, bytes, cut(whole, commands))),
+                    entry);
+            flush(store, nanos);
+        }
+    }
+
+    private static LogEntry cut(LogEntry entry, int commands) {
+        return entry instanceof LogEntry.Batch(long writer, long number, long atMillis, var submissions)
+                ? new LogEntry.Batch(writer, number, atMillis, submissions.subList(0, commands))
+                : entry;
+    }
+
+    private static Applied apply(Applier applier, StoredEntry entry) {
+        return switch (applier.apply(entry)) {
+            case Applier.Step.Done done -> done.applied();
+            case Applier.Step.Impossible(String problem, String detail) ->
+                throw new StoreFailure("cannot replay the log (" + problem + "): " + detail);
+        };
+    }
+
+    private static TableStore open(Path tables) {
+        return TableStore.open(
+                tables,
+                TableConfig.DEFAULT,
+                task -> Thread.ofPlatform().daemon().name("replay-tables").start(task),
+                () -> new UUID(0, 0));
+    }
+
+    private static void flush(TableStore store, LongSupplier nanos) {
+        while (!store.durable().equals(store.position())) {
+            store.requestFlush();
+            store.maintain(nanos.getAsLong());
+            LockSupport.parkNanos(FLUSH_POLL_NANOS);
+        }
+    }
+
+    /** Applies the entries that lie wholly before the point. */
+    private final class Run {
+        private final TableStore store;
+        private final Applier applier;
+        private final LongSupplier nanos;
+        private Optional<StoredEntry> firstAfterPoint = Optional.empty();
+
+        Run(TableStore store, LongSupplier nanos) {
+            this.store = store;
+            this.applier = new Applier(store, Applier.Machine.real());
+            this.nanos = nanos;
+        }
+
+        void apply(LogPage page) {
+            long index = page.after();
+            for (AppliedEntry entry : page.entries()) {
+                index++;
+                if (index <= chain.full().index()) {
+                    continue;
+                }
+                // A restored cluster begins a new log, so stamps have no meaning here.
+                var stored = new StoredEntry(new LogIndex(index), Position.START.stamp(), entry.content());
+                if (point.isBefore(entry.revision(), entry.atMillis())) {
+                    firstAfterPoint = Optional.of(stored);
+                    return;
+                }
+                LogReplay.apply(applier, stored);
+                if (store.position().revision() != entry.revision()) {
+                    throw new StoreFailure("entry " + index + " led to revision " + entry.revision()
+                            + " in the cluster, and to " + store.position().revision() + " in the replay");
+                }
+                store.maintain(nanos.getAsLong());
+                if (point.endsWith(entry.revision(), entry.atMillis())) {
+                    return;
+                }
+            }
+        }
+    }
+}

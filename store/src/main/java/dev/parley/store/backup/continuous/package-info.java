@@ -1,0 +1,10 @@
+/**
+ * The directory of a continuous backup, and the restore of one moment from it.
+ *
+ * <p>The directory holds two kinds of pieces: full backups, and segments with the log entries that follow them. The state machine is
+ * deterministic, so replaying entries on a full backup gives exactly the state that the cluster had. A catalog names all pieces.
+ */
+@NullMarked
+package dev.parley.store.backup.continuous;
+
+import org.jspecify.annotations.NullMarked;
