@@ -53,6 +53,7 @@ class FuzzTest {
             "/v1/groups",
             "/v1/channels",
             "/v1/backup",
+            "/v1/backup/log",
             "/v1/events",
             "/v1/root",
             "/v3/watch"); // lasts until its client ends it
