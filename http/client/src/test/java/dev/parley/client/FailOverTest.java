@@ -32,12 +32,12 @@ class FailOverTest {
     private static ClientSettings settings(FakeNode... nodes) {
         return ClientSettings.of(List.of(nodes).stream().map(FakeNode::url).toArray(String[]::new))
                 .withName("web-17")
-                .withTimeout(Duration.ofSeconds(1));
+                .withTimeout(Duration.ofSeconds(30));
     }
 
+    /** For a put that is retried until its time is up. */
     private static Outcome outcomeOfPut(FakeNode... nodes) {
-        return assertThrows(ParleyException.class, () -> client(nodes).keys().put("a", "1"))
-                .outcome();
+        return outcome(() -> ParleyClient.of(settings(nodes).withTimeout(Duration.ofSeconds(3))).keys().put("a", "1"));
     }
 
     @Test
@@ -98,7 +98,7 @@ class FailOverTest {
     @Test
     void aWriteWithoutABodyIsInDoubtOnceItsHeadersAreSent() {
         try (var node = FakeNode.start(FakeNode.broken(), FakeNode.problem(403, "forbidden"))) {
-            assertEquals(Outcome.UNKNOWN, outcome(() -> unhurried(node).delete("a")));
+            assertEquals(Outcome.UNKNOWN, outcome(() -> client(node).keys().delete("a")));
         }
     }
 
@@ -110,17 +110,11 @@ class FailOverTest {
             FakeNode.broken().to(exchange);
         })) {
             KeyClient keys = ParleyClient.of(
-                            settings(node).withTimeout(Duration.ofSeconds(30)).withAccessFile(access))
+                            settings(node).withAccessFile(access))
                     .keys();
             assertEquals(Outcome.UNKNOWN, outcome(() -> keys.put("a", "1")));
             assertEquals(Outcome.NOT_APPLIED, outcome(() -> keys.put("a", "1")));
         }
-    }
-
-    /** For calls that end with a refusal, so that a slow machine cannot skip a node. */
-    private static KeyClient unhurried(FakeNode... nodes) {
-        return ParleyClient.of(settings(nodes).withTimeout(Duration.ofSeconds(30)))
-                .keys();
     }
 
     private static KeyClient keysAt(String scheme, ServerSocket server) {
@@ -138,9 +132,9 @@ class FailOverTest {
         try (var broken = FakeNode.start(FakeNode.broken());
                 var decided = FakeNode.start(FakeNode.problem(409, "fenced"));
                 var front = FakeNode.start(FakeNode.problem(403, "forbidden"))) {
-            assertEquals(Outcome.NOT_APPLIED, outcome(() -> unhurried(front).put("a", "1")));
-            assertEquals(Outcome.UNKNOWN, outcome(() -> unhurried(broken, front).put("a", "1")));
-            assertEquals(Outcome.NOT_APPLIED, outcome(() -> unhurried(broken, decided)
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> client(front).keys().put("a", "1")));
+            assertEquals(Outcome.UNKNOWN, outcome(() -> client(broken, front).keys().put("a", "1")));
+            assertEquals(Outcome.NOT_APPLIED, outcome(() -> client(broken, decided).keys()
                     .put("a", "1")));
         }
     }
@@ -176,11 +170,18 @@ class FailOverTest {
     }
 
     @Test
+    void aGrantedLeaseIsHeld() {
+        try (var node = FakeNode.start(FakeNode.of(200, "{\"id\":\"7\"}"));
+                HeldLease lease = client(node).lease(Duration.ofHours(1))) {
+            assertTrue(lease.isHeld());
+        }
+    }
+
+    @Test
     void aLeaseIsLostBeforeTheClusterMayEndIt() throws Exception {
         try (var node = FakeNode.start(FakeNode.of(200, "{\"id\":\"7\"}"), FakeNode.problem(503, "no-quorum"))) {
             long sent = System.nanoTime();
             HeldLease lease = client(node).lease(Duration.ofSeconds(1));
-            assertTrue(lease.isHeld());
             lease.lost().toCompletableFuture().get(10, TimeUnit.SECONDS);
             assertTrue(System.nanoTime() - sent >= 900_000_000L, "it was renewed until then");
             assertTrue(!lease.isHeld());
