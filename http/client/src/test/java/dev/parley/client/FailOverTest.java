@@ -37,7 +37,9 @@ class FailOverTest {
 
     /** For a put that is retried until its time is up. */
     private static Outcome outcomeOfPut(FakeNode... nodes) {
-        return outcome(() -> ParleyClient.of(settings(nodes).withTimeout(Duration.ofSeconds(3))).keys().put("a", "1"));
+        return outcome(() -> ParleyClient.of(settings(nodes).withTimeout(Duration.ofSeconds(3)))
+                .keys()
+                .put("a", "1"));
     }
 
     @Test
@@ -109,9 +111,8 @@ class FailOverTest {
             Files.delete(access);
             FakeNode.broken().to(exchange);
         })) {
-            KeyClient keys = ParleyClient.of(
-                            settings(node).withAccessFile(access))
-                    .keys();
+            KeyClient keys =
+                    ParleyClient.of(settings(node).withAccessFile(access)).keys();
             assertEquals(Outcome.UNKNOWN, outcome(() -> keys.put("a", "1")));
             assertEquals(Outcome.NOT_APPLIED, outcome(() -> keys.put("a", "1")));
         }
@@ -133,9 +134,11 @@ class FailOverTest {
                 var decided = FakeNode.start(FakeNode.problem(409, "fenced"));
                 var front = FakeNode.start(FakeNode.problem(403, "forbidden"))) {
             assertEquals(Outcome.NOT_APPLIED, outcome(() -> client(front).keys().put("a", "1")));
-            assertEquals(Outcome.UNKNOWN, outcome(() -> client(broken, front).keys().put("a", "1")));
-            assertEquals(Outcome.NOT_APPLIED, outcome(() -> client(broken, decided).keys()
-                    .put("a", "1")));
+            assertEquals(
+                    Outcome.UNKNOWN, outcome(() -> client(broken, front).keys().put("a", "1")));
+            assertEquals(
+                    Outcome.NOT_APPLIED,
+                    outcome(() -> client(broken, decided).keys().put("a", "1")));
         }
     }
 

@@ -127,7 +127,8 @@ final class BackupProcessTest {
 
     private void refusesWhatIsDamagedOrUsed() throws IOException {
         byte[] content = Files.readAllBytes(directory.resolve("a.backup"));
-        content[content.length / 2] ^= 1;
+        // This byte is in the last table. The middle of the archive can be the line between two tables of equal size.
+        content[content.length - 100] ^= 1;
         Files.write(directory.resolve("bad.backup"), content);
         assertTrue(run(1, "verify", "bad.backup").getFirst().matches("damaged: \\d+\\.table .*"));
         assertTrue(run(1, "restore", "bad.backup", "--data", "bad").getFirst().contains("nothing was written"));
