@@ -14,6 +14,8 @@
     <module>coordination</module>
     <module>http/client</module>
     <module>http</module>
+    <module>http/node</module>
+    <module>http/cli</module>
     <module>consistency-tests</module>
   </modules>
 
@@ -142,6 +144,30 @@
       <dependency>
         <groupId>dev.parley</groupId>
         <artifactId>parley-coordination</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.parley</groupId>
+        <artifactId>parley-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.parley</groupId>
+        <artifactId>parley-http</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.parley</groupId>
+        <artifactId>parley-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.parley</groupId>
+        <artifactId>parley-node</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

@@ -48,7 +48,7 @@ public final class CompileVariants {
         Path jar = Path.of(arguments[1]);
         Path output = Path.of(arguments[2]);
         if (!Files.isRegularFile(jar)) {
-            System.err.println("There is no " + jar + " to compile against; package the module http first.");
+            System.err.println("There is no " + jar + " to compile against; package the module http/cli first.");
             System.exit(1);
         }
         delete(output);
@@ -84,7 +84,7 @@ public final class CompileVariants {
         List<Path> patched = new ArrayList<>();
         for (Change change : parse(Files.readAllLines(patch))) {
             Path original = repository.resolve(change.file());
-            if (!change.file().matches("(store|coordination|http)/src/main/java/.*\\.java") || !Files.isRegularFile(original)) {
+            if (!change.file().matches("(store|coordination|http|http/node)/src/main/java/.*\\.java") || !Files.isRegularFile(original)) {
                 throw new Unusable("there is no source " + change.file());
             }
             List<String> lines = Files.readAllLines(original);

@@ -25,10 +25,10 @@ class SourceLayoutTest {
     /** A link to a file or a heading of the repository. */
     private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)]*))?\\)");
 
-    private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+    private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
     private static List<Path> sources() {
-        return Stream.of("store", "coordination", "http", "http/client", "consistency-tests")
+        return Stream.of("store", "coordination", "http", "http/node", "http/cli", "http/client", "consistency-tests")
                 .map(module -> REPOSITORY.resolve(module).resolve("src/main/java"))
                 .flatMap(SourceLayoutTest::filesBelow)
                 .filter(file -> file.toString().endsWith(".java"))

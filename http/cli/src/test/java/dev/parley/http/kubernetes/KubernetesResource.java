@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A resource in the files that Kubernetes reads. */
 record KubernetesResource(Path file, JsonNode content) {
-    static final Path DOCKER = Path.of("..", "docker");
+    static final Path DOCKER = Path.of("../..", "docker");
     static final Path BASE = DOCKER.resolve("kubernetes");
     static final String KUSTOMIZATION = "kustomization.yaml";
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param name the file, from the root of the repository
  */
 record ManualPage(String name, List<Step> steps) {
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("../..");
 
     private static final String ANYTHING = "…";
 

@@ -255,7 +255,7 @@ final class KubernetesTest {
     @Test
     @DisplayName("alerts use metrics that the manual explains")
     void alertsUseDocumentedMetrics() throws Exception {
-        String manual = Files.readString(Path.of("..", "docs", "operating", "metrics.md"));
+        String manual = Files.readString(Path.of("../..", "docs", "operating", "metrics.md"));
         List<String> rules = of("PrometheusRule", base).getFirst().content().findValuesAsText("expr");
         assertFalse(rules.isEmpty());
         for (String rule : rules) {

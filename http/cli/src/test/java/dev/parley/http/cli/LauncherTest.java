@@ -242,7 +242,7 @@ final class LauncherTest {
         Path script = directory.resolve("parley");
         // Writing it again would truncate it under a shell that is still reading it.
         if (!Files.exists(script)) {
-            executable(script, Files.readString(Path.of("..", "parley")));
+            executable(script, Files.readString(Path.of("../..", "parley")));
         }
         var command = new java.util.ArrayList<>(asUser);
         command.add(script.toString());

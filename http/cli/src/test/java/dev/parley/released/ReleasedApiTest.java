@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 final class ReleasedApiTest {
     private static final Path STORIES = Path.of("src", "test", "resources", "released", "api");
-    private static final Path REFERENCE = Path.of("..", "docs", "reference");
+    private static final Path REFERENCE = Path.of("../..", "docs", "reference");
 
     /** Each folder is replayed on a node of its own, because its last story drains the node. */
     private static final List<Path> FOLDERS = List.of(STORIES, STORIES.resolve("7c754ca1"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ExampleFileTest {
-    private static final Path IN_REPOSITORY = Path.of("..", "node.example.yaml");
+    private static final Path IN_REPOSITORY = Path.of("../..", "node.example.yaml");
 
     @TempDir
     Path directory;

@@ -43,7 +43,7 @@ final class ManualShell implements AutoCloseable {
         // Without a terminal curl would report its progress.
         Files.writeString(directory.resolve(".curlrc"), "silent\nshow-error\n");
         Files.createSymbolicLink(
-                directory.resolve("docs"), Path.of("..", "docs").toRealPath());
+                directory.resolve("docs"), Path.of("../..", "docs").toRealPath());
         endOfNodes = setup.start(directory, port);
         var builder = new ProcessBuilder("bash")
                 .directory(directory.toFile())
