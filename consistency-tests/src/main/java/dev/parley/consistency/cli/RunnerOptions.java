@@ -74,6 +74,10 @@ final class RunnerOptions {
         return runner.equals("process");
     }
 
+    boolean canChangeVoters() {
+        return runner.equals("docker") && zookeeper.equals("embedded") && nodes > 1;
+    }
+
     /** Changes to local processes, and says so, when containers are asked for and no Docker engine answers. */
     void fallBack(PrintWriter out) {
         if (runner.equals("docker") && endpoints.isEmpty() && !DockerEngine.answers()) {

@@ -70,7 +70,7 @@ final class SuiteCommand implements Callable<Integer> {
             names = "--group",
             split = ",",
             paramLabel = "GROUP",
-            description = "With --full, run only these groups: process, network, clock, disk, membership.")
+            description = "With --full, run only these groups: process, network, clock, disk, membership, voters.")
     private List<String> groups = List.of();
 
     @Option(
@@ -146,6 +146,7 @@ final class SuiteCommand implements Callable<Integer> {
     private List<SuiteRun> chosen(List<SuiteRun> all) {
         List<SuiteRun> chosen = all.stream()
                 .filter(run -> workloads.isEmpty() || workloads.contains(run.workload()))
+                .filter(run -> runner.canChangeVoters() || !run.changesVoters())
                 .filter(run -> groups.isEmpty() || groups.contains(run.group()))
                 .filter(run ->
                         !runner.usesProcesses() || extent.quick || run.group().equals("process"))

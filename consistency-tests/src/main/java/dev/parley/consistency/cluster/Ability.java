@@ -13,5 +13,7 @@ public enum Ability {
     /** The disk of a node can be filled. */
     SMALL_DISK,
     /** Nodes can join and leave. */
-    MEMBERSHIP
+    MEMBERSHIP,
+    /** The voters of an embedded ensemble can be changed, and its nodes can be killed and cut off meanwhile. */
+    VOTERS
 }

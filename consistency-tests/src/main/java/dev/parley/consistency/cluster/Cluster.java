@@ -2,6 +2,7 @@ package dev.parley.consistency.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** A cluster under test. Closing it removes everything that the suite started. */
@@ -28,6 +29,11 @@ public interface Cluster extends AutoCloseable {
     /** Kills a node that {@link #grow} started, and does not start it again. */
     default void shrink(Machine guest) {
         throw new ClusterException("no node joined " + describe());
+    }
+
+    /** Returns the logs of the nodes that {@link #shrink} has removed, by name, if this kind of cluster keeps them. */
+    default Map<String, String> logsOfFormerGuests() {
+        return Map.of();
     }
 
     /**

@@ -52,6 +52,7 @@ public final class Docker implements Cluster {
     private final List<DockerMachine> machines = new ArrayList<>();
     private final List<DockerMachine> servers = new ArrayList<>();
     private final List<DockerMachine> guests = new ArrayList<>();
+    private final Map<String, String> guestLogs = new HashMap<>();
     private final Kind kind;
     private final String prefix;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -268,6 +269,9 @@ public final class Docker implements Cluster {
     @Override
     public Set<Ability> abilities() {
         Set<Ability> abilities = EnumSet.of(Ability.PROCESS, Ability.NETWORK, Ability.DISK, Ability.MEMBERSHIP);
+        if (servers.isEmpty() && machines.size() > 1) {
+            abilities.add(Ability.VOTERS);
+        }
         if (smallDisks) {
             abilities.add(Ability.SMALL_DISK);
         }
@@ -293,10 +297,16 @@ public final class Docker implements Cluster {
                 .filter(machine -> machine.name().equals(guest.name()))
                 .toList()
                 .forEach(machine -> {
+                    guestLogs.put(machine.name(), machine.log());
                     machine.remove();
                     guests.remove(machine);
                     unmount(machine);
                 });
+    }
+
+    @Override
+    public Map<String, String> logsOfFormerGuests() {
+        return Map.copyOf(guestLogs);
     }
 
     private void unmount(DockerMachine machine) {

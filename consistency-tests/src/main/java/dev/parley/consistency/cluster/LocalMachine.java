@@ -6,10 +6,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** A node or ZooKeeper server as a process of this machine. */
 final class LocalMachine implements Machine {
@@ -37,7 +39,7 @@ final class LocalMachine implements Machine {
         this.name = name;
         this.url = url;
         this.command = command;
-        this.settings = settings;
+        this.settings = new HashMap<>(settings);
         this.log = log;
         this.zooKeeperPort = zooKeeperPort;
     }
@@ -82,6 +84,11 @@ final class LocalMachine implements Machine {
         } catch (IOException notStarted) {
             throw new ClusterException(name + " could not be started", notStarted);
         }
+    }
+
+    /** Changes an environment variable for the following starts. */
+    void changeSetting(String variable, UnaryOperator<String> change) {
+        settings.put(variable, change.apply(settings.getOrDefault(variable, "")));
     }
 
     private Process process() {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class LocalProcesses implements Cluster {
 
     private final Path directory;
-    private final List<Machine> machines = new ArrayList<>();
+    private final List<LocalMachine> machines = new ArrayList<>();
     private final List<Machine> guests = new ArrayList<>();
     private final NodeBuild build;
     private final Map<String, String> guestSettings;
@@ -78,6 +78,12 @@ public final class LocalProcesses implements Cluster {
     @Override
     public List<Machine> machines() {
         return List.copyOf(machines);
+    }
+
+    /** Removes all other servers from the {@code peers} of a node, as a careless edit would. The change applies from its next start. */
+    public void dropOtherPeers(Machine node) {
+        int index = machines().indexOf(node);
+        machines.get(index).changeSetting("PARLEY_ZOOKEEPER_EMBEDDED_PEERS", peers -> peers.split(",")[index]);
     }
 
     @Override

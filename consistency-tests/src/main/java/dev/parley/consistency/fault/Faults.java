@@ -68,6 +68,10 @@ public final class Faults {
                 "a node loses its ZooKeeper while another lags and the third is away",
                 WipeBesideLagging::new);
         add("grow", "a node joins, and is removed again", Grow::new);
+        add(
+                "membership",
+                "voters are promoted, demoted and replaced while nodes are killed and cut off",
+                VoterChanges::new);
         add("clock", "the wall clock of a node jumps by up to a day", ClockShift::new);
         add("disk-full", "a node's disk is full", DiskFull::new);
         add("wipe-tables", "a node loses its table files", () -> new DiskDamage(Damage.WIPE_TABLES));

@@ -24,6 +24,11 @@ public final class Grow implements Fault {
 
     @Override
     public String begin(Cluster cluster, Random random) {
+        return join(cluster).name() + " joins";
+    }
+
+    /** Starts the new node, and returns it once it is ready. */
+    Machine join(Cluster cluster) {
         Machine machine = cluster.grow();
         guest = Optional.of(machine);
         if (!Polling.await(() -> MachineProbe.isReady(machine), JOINED_WITHIN)) {
@@ -31,7 +36,7 @@ public final class Grow implements Fault {
             throw new ClusterException(machine.name() + " was not ready within " + JOINED_WITHIN.toSeconds()
                     + " s; the last line of its log: " + last);
         }
-        return machine.name() + " joins";
+        return machine;
     }
 
     @Override

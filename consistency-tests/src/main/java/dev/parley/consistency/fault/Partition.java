@@ -111,6 +111,11 @@ final class Partition implements Fault {
         return shape + ": " + whom;
     }
 
+    /** Cuts a chosen machine off from the others, until {@link #end}. */
+    void isolate(Machine machine, List<Machine> others) {
+        separate(List.of(machine), others, DROP, HTTP);
+    }
+
     private String halves(Cluster cluster, List<Machine> machines) {
         List<Machine> half = machines.subList(0, machines.size() / 2);
         List<Machine> otherHalf = machines.subList(machines.size() / 2, machines.size());

@@ -80,7 +80,12 @@ final class FaultInjector {
         Random random = new Random(context.plan().seed());
         int length = Math.clamp(context.plan().time().toMillis() / 12, 200, 8_000);
         List<String> next = new ArrayList<>();
+        long end = System.nanoTime() + context.plan().time().toNanos();
         while (!faults.isEmpty() && !pause(length / 2 + random.nextInt(length))) {
+            // The clients are finishing their last operations, so nobody would observe another fault.
+            if (!isPending() && System.nanoTime() - end > 0) {
+                return;
+            }
             if (next.isEmpty()) {
                 next.addAll(faults.keySet());
                 Collections.shuffle(next, random);

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,16 +41,17 @@ public final class RunFiles {
         List<Machine> all = new ArrayList<>(cluster.machines());
         all.addAll(cluster.servers());
         Directories.create(directory);
-        for (Machine machine : all) {
-            String log = machine.log();
+        Map<String, String> logs = new HashMap<>(cluster.logsOfFormerGuests());
+        all.forEach(machine -> logs.put(machine.name(), machine.log()));
+        logs.forEach((name, log) -> {
             if (!log.isEmpty()) {
                 try {
-                    Files.writeString(directory.resolve(machine.name() + ".log"), log);
+                    Files.writeString(directory.resolve(name + ".log"), log);
                 } catch (IOException notWritten) {
                     throw new UncheckedIOException(notWritten);
                 }
             }
-        }
+        });
     }
 
     private static void history(Path file, History history) throws IOException {

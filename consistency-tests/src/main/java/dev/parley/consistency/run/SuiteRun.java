@@ -88,6 +88,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
                     .beside(Api.PARLEY),
             byEtcd("network", "watch", "partition-halves", "partition-reset", "partition-zookeeper"));
 
+    /** These runs have a cluster of their own, because the fault {@code shrink} would take votes away once the voters have changed. */
+    private static final String VOTERS_GROUP = "voters";
+
     public SuiteRun {
         faults = List.copyOf(faults);
         apis = List.copyOf(apis);
@@ -123,7 +126,19 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
                 .toList();
     }
 
-    /** Every workload once, each with one fault, and some by the API of etcd. */
+    private static List<SuiteRun> withVoterChanges(Collection<String> workloads, String... wanted) {
+        return Stream.of(wanted)
+                .filter(workloads::contains)
+                .map(workload -> new SuiteRun(VOTERS_GROUP, workload, List.of("membership")))
+                .toList();
+    }
+
+    /** Whether the run needs containers that form an embedded ensemble. */
+    public boolean changesVoters() {
+        return group.equals(VOTERS_GROUP);
+    }
+
+    /** Every workload once, each with one fault, some by the API of etcd, and one while the voters change. */
     public static List<SuiteRun> quick(Collection<String> workloads) {
         List<SuiteRun> runs = new ArrayList<>();
         for (String workload : workloads) {
@@ -131,12 +146,14 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             runs.add(new SuiteRun("quick", workload, List.of(QUICK.getOrDefault(workload, other))));
         }
         runs.addAll(byEtcd("quick", workloads));
+        runs.addAll(withVoterChanges(workloads, "set"));
         return runs;
     }
 
     /** As {@link #quick}, with faults that need no network of their own. */
     public static List<SuiteRun> quickWithoutNetwork(Collection<String> workloads) {
         return quick(workloads).stream()
+                .filter(run -> !run.changesVoters())
                 .map(run -> run.faults().getFirst().startsWith("partition")
                         ? new SuiteRun(run.group(), run.workload(), List.of("pause"), run.apis())
                         : run)
@@ -158,6 +175,7 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             }
             runs.addAll(byEtcd(group, workloads));
         });
+        runs.addAll(withVoterChanges(workloads, "register", "set", "lock", "watch"));
         return runs;
     }
 
@@ -172,6 +190,7 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
 
     /** All faults of {@link #full}. */
     static List<String> faultsOfFull() {
-        return GROUPS.values().stream().flatMap(List::stream).toList();
+        return Stream.concat(GROUPS.values().stream().flatMap(List::stream), Stream.of("membership"))
+                .toList();
     }
 }

@@ -6,6 +6,7 @@ import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Link;
 import dev.parley.consistency.cluster.Linked;
+import dev.parley.consistency.cluster.LocalProcesses;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.fault.KillInFlush;
@@ -158,6 +159,28 @@ final class ScriptedSetups {
                 context.awaitReady();
                 nodes.forEach(context::read);
             }
+        });
+    }
+
+    /** A member restarts with a list of peers that names only itself. What it acknowledges afterwards must reach the others, and vice versa. */
+    static Setup editedPeers(TestBed bed) {
+        LocalProcesses cluster = new LocalProcesses(bed.build(), 3, bed.directory(), Map.of());
+        Machine unchanged = cluster.machines().getFirst();
+        Machine edited = cluster.machines().getLast();
+        return new Setup(cluster, context -> {
+            context.awaitReady();
+            context.step("all three agree", () -> context.perform("add", 10, edited));
+            context.step(edited.name() + " restarts with other peers", () -> {
+                edited.stop();
+                cluster.dropOtherPeers(edited);
+                edited.start();
+            });
+            context.awaitReady();
+            context.step("writes through both", () -> {
+                context.perform("add", 10, edited);
+                context.perform("add", 10, unchanged);
+            });
+            cluster.machines().forEach(context::read);
         });
     }
 

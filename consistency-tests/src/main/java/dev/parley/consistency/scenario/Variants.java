@@ -111,7 +111,11 @@ public final class Variants {
             variant(
                     "autocreate",
                     "a wiped ZooKeeper server votes",
-                    scripted("wiped-beside-lagging", ScriptedSetups::wipedBesideLagging)));
+                    scripted("wiped-beside-lagging", ScriptedSetups::wipedBesideLagging)),
+            quick(
+                    "believed-peers",
+                    "a node believes a changed list of peers",
+                    scripted("edited-peers", ScriptedSetups::editedPeers)));
 
     private Variants() {}
 

@@ -36,8 +36,21 @@ class SuiteRunTest {
         assertEquals(
                 5 * WORKLOADS.size(),
                 SuiteRun.full(WORKLOADS).stream()
-                        .filter(run -> run.apis().equals(List.of(Api.PARLEY)))
+                        .filter(run -> run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters())
                         .count());
+    }
+
+    @Test
+    void votersChangeInBothSuitesButNeverOnAClusterThatOtherFaultsShare() {
+        for (List<SuiteRun> suite : List.of(SuiteRun.quick(WORKLOADS), SuiteRun.full(WORKLOADS))) {
+            Set<List<String>> faults = suite.stream()
+                    .filter(SuiteRun::changesVoters)
+                    .map(SuiteRun::faults)
+                    .collect(Collectors.toSet());
+            assertEquals(Set.of(List.of("membership")), faults);
+            assertTrue(suite.stream()
+                    .allMatch(run -> run.changesVoters() || !run.faults().contains("membership")));
+        }
     }
 
     @Test

@@ -48,7 +48,7 @@ class VariantsTest {
     }
 
     @Test
-    void ciRunsFour() {
-        assertEquals(4, Variants.all().stream().filter(Variant::quick).count());
+    void ciRunsFive() {
+        assertEquals(5, Variants.all().stream().filter(Variant::quick).count());
     }
 }
