@@ -63,15 +63,15 @@
     <!-- 3.9.3 loses data; the parent POM of 3.9.6 is missing from Maven Central. -->
     <zookeeper.version>3.9.5</zookeeper.version>
 
+    <!-- Tests that need more than a JDK, or that take long, run in the profile "extended". -->
+    <test.tags/>
+    <test.excluded.tags>extended</test.excluded.tags>
+    <!-- More arguments of the JVMs that run the tests of one module. -->
+    <test.jvm.arguments.more/>
     <!--
       MapDB unmaps files through sun.misc.Unsafe and Jetty and ZooKeeper load native code; JDK 24 and later warn about
       both on every start. The first flag lets a JDK that does not know the others yet (21 to 23) ignore them.
     -->
-    <!-- Set on the command line to run some of the tests only: -Dtest.tags=… or -Dtest.excluded.tags=… -->
-    <test.tags/>
-    <test.excluded.tags/>
-    <!-- More arguments of the JVMs that run the tests of one module. -->
-    <test.jvm.arguments.more/>
     <test.jvm.arguments>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -Xmx1g -Djava.net.preferIPv4Stack=true -Duser.timezone=UTC</test.jvm.arguments>
   </properties>
 
@@ -445,6 +445,11 @@
           <artifactId>maven-site-plugin</artifactId>
           <version>3.21.0</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+        </plugin>
         <!-- 4 and later need Maven 3.9. -->
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -522,6 +527,48 @@
   </build>
 
   <profiles>
+    <!-- Runs the tests that ./mvnw verify leaves out, and only those: ./mvnw verify -Pextended -->
+    <profile>
+      <id>extended</id>
+      <properties>
+        <test.tags>extended</test.tags>
+        <test.excluded.tags/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>check-prerequisites</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/.ci/check-prerequisites</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A test that is named with -Dtest runs whatever its tag is, and modules without that test do not fail. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded.tags/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!--
       Whatever builds the tests is checked for mistakes that compile; the launcher, which skips them, has its jar sooner. New sources are checked for
       null, too: the classes named here are older than that check and have findings. The list may only get
@@ -583,6 +630,10 @@
               <configuration>
                 <fork>true</fork>
                 <compilerArgs combine.children="append">
+                  <!-- Each compiler process lives for seconds, too short for the JVM's optimizing compiler to pay off. -->
+                  <arg>-J-XX:TieredStopAtLevel=1</arg>
+                  <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-Xms512m</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A round of each soak of singletons, on one cluster. */
-@Tag("soaks")
+@Tag("extended")
 class LostSingletonsProcessTest {
     @TempDir
     private Path directory;

@@ -39,7 +39,7 @@ class ReleaseTest {
     }
 
     @Test
-    @Tag("processes")
+    @Tag("extended")
     void theJarHoldsOfEveryClassThatAVariantChangesTheRightOne() throws IOException {
         assertTrue(Files.isRegularFile(JAR), "package the module http first");
         TreeSet<String> sources = changedSources();

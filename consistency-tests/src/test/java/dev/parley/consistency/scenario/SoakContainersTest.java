@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A round of every soak that cuts networks, on containers of the image {@code parley:test}, which docker/build makes. */
-@Tag("containers")
+@Tag("extended")
 class SoakContainersTest {
     private static final NodeBuild NO_BUILD = NodeBuild.right(Path.of("/bin/false"), Path.of("none.jar"));
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A round of every soak that needs a cluster of its own, also of new ones. The others are in {@link SharedSoakProcessTest},
  * {@link WatchesAndDamageProcessTest} and {@link LostSingletonsProcessTest}. In full: {@code ./parley soak}.
  */
-@Tag("soaks")
+@Tag("extended")
 class SoakProcessTest {
     /** Killing one node is a part of {@code restart}, and killing all of them a part of {@code chat}. */
     private static final Set<String> PARTS_OF_OTHERS = Set.of("kill-one", "kill-all");

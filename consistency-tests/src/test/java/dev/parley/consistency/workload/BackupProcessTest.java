@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a real node under writes, restored by the release into a node of their own. */
-@Tag("processes")
+@Tag("extended")
 class BackupProcessTest {
     private static final Path JAR = Path.of("../http/target/parley.jar").toAbsolutePath();
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");

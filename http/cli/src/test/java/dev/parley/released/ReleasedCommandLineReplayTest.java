@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Gives the commands in session.txt to this build and compares the answers with those of the released one. After a release
  * {@code -Dreleased.cli.record=parley.jar}, with the whole path of the jar, records that one.
  */
-@Tag("processes")
+@Tag("extended")
 class ReleasedCommandLineReplayTest {
     private static final Path SESSION = Path.of("src/test/resources/released/command-line/session.txt");
     private static final String MAIN = "dev.parley.http.cli.Main";

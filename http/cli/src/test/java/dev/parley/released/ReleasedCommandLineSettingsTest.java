@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives nodes settings that all differ from the defaults, and looks from outside whether they have taken effect. */
-@Tag("processes")
+@Tag("extended")
 class ReleasedCommandLineSettingsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares the command line of this build with recordings of the released one. After a release
  * {@code -Dreleased.cli.record=parley.jar}, with the whole path of the jar, records that one.
  */
-@Tag("processes")
 class ReleasedCommandLineTest {
     private static final Path COMMANDS = Path.of("src/test/resources/released/command-line/commands.txt");
 

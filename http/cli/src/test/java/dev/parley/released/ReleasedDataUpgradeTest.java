@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Three nodes of a released build are replaced by today's, one after the other, while clients write and read. Until the last
  * one is replaced, a node can be put back to the released build.
  */
-@Tag("processes")
+@Tag("extended")
 @ParameterizedClass
 @MethodSource("dev.parley.released.ReleasedDataFixture#all")
 final class ReleasedDataUpgradeTest {

@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LeaderTest {
@@ -446,7 +445,6 @@ final class LeaderTest {
     }
 
     @Test
-    @Tag("simulation")
     void aHundredThousandLeasesThatEndAtOnceStopNeitherReadsNorWrites() {
         HandDriven node = leader();
         int count = 100_000;

@@ -9,7 +9,6 @@ import dev.parley.store.table.Scrub.Damage;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -90,7 +89,6 @@ final class ScrubTest {
 
     /** "500 flips of single bytes against the table layer". */
     @Test
-    @Tag("simulation")
     void fiveHundredFlippedBitsAreFoundAndNoneGivesAWrongAnswer() {
         flips(500, 2);
     }

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -178,7 +177,6 @@ class ChatTest {
     }
 
     @Test
-    @Tag("simulation") // it waits to see that nothing happens
     @DisplayName("the floor rises when all have a message, on all nodes; not above what one lacks")
     void theFloorRisesByAgreement() {
         config = new ChatConfig(

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs under real guards: whatever happens to the node, nothing of a program outlives it for long. */
-@Tag("processes")
+@Tag("extended")
 class CommandProcessTest {
     private static final Duration LONG = Duration.ofSeconds(60);
 

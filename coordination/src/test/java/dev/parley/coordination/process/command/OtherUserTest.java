@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of another user, whom root makes for the test. Without root, that the node refuses to start. */
-@Tag("processes")
+@Tag("extended")
 class OtherUserTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");

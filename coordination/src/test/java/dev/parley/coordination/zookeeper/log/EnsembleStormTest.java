@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members, and a writer on each, while members stop and come back. */
+@Tag("extended")
 final class EnsembleStormTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A ZooKeeper that is not ours: another process with its own settings. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 final class ForeignEnsembleTest {
     @TempDir
     Path directory;

@@ -28,12 +28,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with a server of the ensemble each. The third one leads, and notices late that it does not any more. */
-@Tag("processes")
 final class ReadIndexServiceTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration AGAIN_AFTER = Duration.ofMillis(500);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three writers in tiny segments, while what they stand on breaks. */
-@Tag("processes")
+@Tag("extended")
 final class StormTest {
     @TempDir
     Path directory;

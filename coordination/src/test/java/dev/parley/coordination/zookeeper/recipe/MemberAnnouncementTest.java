@@ -18,11 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("processes")
 final class MemberAnnouncementTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final AnnouncedMember ONE = member("n1", 1);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members that reach each other through proxies. */
-@Tag("processes")
+@Tag("extended")
 final class CommittedTreeTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three servers in one JVM, each with a store that records what it is given. */
-@Tag("processes")
+@Tag("extended")
 final class ReconfigurablePeerTest {
 
     private static final int TIMEOUT_SECONDS = 120;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whom a cluster lets in, and what the others are told on the terminal. */
-@Tag("processes")
+@Tag("extended")
 final class AdmissionProcessTest {
     private static final String SESSION = "--zookeeper.session-timeout=60s";
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was acknowledged outlives the cluster, by way of a backup or of the tables of one node. */
-@Tag("processes")
+@Tag("extended")
 final class BackupProcessTest {
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(20);
     private static final long GAP = 1L << 32;

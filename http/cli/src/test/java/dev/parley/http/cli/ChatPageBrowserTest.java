@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page at {@code /chat} in Chromium, which must be installed. Found and used as by somebody who does not see it. */
-@Tag("containers")
+@Tag("extended")
 final class ChatPageBrowserTest {
     @TempDir
     Path directory;

@@ -18,12 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every node shows what was put through any other, and what was acknowledged outlives SIGKILL. */
-@Tag("processes")
 final class ClusterProcessTest {
     @TempDir
     Path directory;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that agree on their configuration. */
-@Tag("processes")
+@Tag("extended")
 final class ConfigProcessTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

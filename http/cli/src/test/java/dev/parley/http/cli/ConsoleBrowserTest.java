@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A job on each page of the console, found and done as by somebody who does not see it. The browser is at one of three nodes, other people
  * and programs are at another.
  */
-@Tag("containers")
+@Tag("extended")
 final class ConsoleBrowserTest {
     private static final int ORDERS = 100_000;
     private static final int ORDERS_PER_LOAD = 20_000;

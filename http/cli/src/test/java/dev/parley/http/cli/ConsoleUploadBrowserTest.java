@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The console reads files in the browser and {@code parley config apply} reads them in Java. This test gives both the same files. The
  * console may refuse a file that the command accepts, but it must never produce other entries.
  */
-@Tag("containers")
+@Tag("extended")
 final class ConsoleUploadBrowserTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int MUTATIONS = Integer.getInteger("mutations", 3_000);

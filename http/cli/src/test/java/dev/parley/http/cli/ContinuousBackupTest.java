@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands of a continuous backup, against nodes that run in this process. */
-@Tag("processes")
+@Tag("extended")
 final class ContinuousBackupTest {
     private static final int RESTORED = 4;
 

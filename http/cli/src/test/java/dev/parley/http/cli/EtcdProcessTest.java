@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moving between Parley and a real etcd, which must be installed with its command line. */
-@Tag("containers")
+@Tag("extended")
 final class EtcdProcessTest {
     @TempDir
     Path directory;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node that listens on every address tells its operator. */
-@Tag("processes")
+@Tag("extended")
 final class ExposedNodeTest {
     private static final String SECRET = "the-secret-of-this-node";
     private static final String PROOF = "Parley-Cluster-Secret: " + SECRET;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A node with a ZooKeeper of the operator, which takes TLS only, demands a certificate, and has an authority of its own. */
-@Tag("processes")
+@Tag("extended")
 @Execution(ExecutionMode.CONCURRENT)
 final class ExternalZooKeeperTlsTest {
     @TempDir

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gossiped plane between real nodes, most of all when ZooKeeper has no quorum. */
-@Tag("processes")
+@Tag("extended")
 final class GossipProcessTest {
     private static final Pattern TEXT = Pattern.compile("\"text\":\"([^\"]*)\"");
 

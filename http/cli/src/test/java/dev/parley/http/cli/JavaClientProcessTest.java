@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java client while the node that it uses is killed. */
-@Tag("processes")
+@Tag("extended")
 final class JavaClientProcessTest {
     private static final int PUTS = 300;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kinds of processes on three real nodes, one cluster for all of them, because starting one is what takes the time. */
-@Tag("processes")
+@Tag("extended")
 final class KindsProcessTest {
     private static final int RESTARTS = 3;
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * users paste it like that.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("processes")
+@Tag("extended")
 final class ManualTest {
     /** Pages that are typed at the same time. Starting a node is mostly waiting. */
     private static final int AT_ONCE = 5;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("processes")
+@Tag("extended")
 final class OutageProcessTest {
     private static final Pattern TOKEN = Pattern.compile("\"token\":(\\d+)");
     private static final Pattern LEASE = Pattern.compile("\"id\":\"(\\d+)\"");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives a cluster with TLS and enforced rights secrets, lets things go wrong, and looks for the secrets wherever others can read. */
-@Tag("processes")
+@Tag("extended")
 final class PlantedSecretsProcessTest {
     private static final String SIGNING_KEY = "planted-key-of-signatures";
     private static final String URL_TOKEN = "planted-token-in-a-url";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a JVM of its own can show of {@code parley run}: the signals that it receives. */
-@Tag("processes")
+@Tag("extended")
 final class RunProcessTest {
     private static TestServer server;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with enforced rights exchanges its secret by the steps of the manual. Its nodes are in this process, where they start sooner. */
-@Tag("processes")
+@Tag("extended")
 final class SecretFileExchangeTest {
     private static final String OLD = "the-old-secret-of-all";
     private static final String NEW = "the-new-secret-of-all";

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code --secure} prints works as printed, also where the nodes require certificates of clients. */
-@Tag("processes")
+@Tag("extended")
 final class SecureFlagProcessTest {
     private static final Map<String, String> REQUIRED =
             Map.of("PARLEY_TLS_MODE", "require", "PARLEY_TLS_CLIENT_CERTIFICATES", "required");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that the log cannot help any more: new, away for too long, wiped, damaged. */
-@Tag("processes")
+@Tag("extended")
 final class SnapshotProcessTest {
     private static final int NODES = 3;
     private static final int KEYS = 200;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A changed list of peers never gives a cluster a second history. The nodes run in this process. */
-@Tag("processes")
+@Tag("extended")
 final class StoredEnsembleTest {
     private static final int NO_PEERS = 0;
 

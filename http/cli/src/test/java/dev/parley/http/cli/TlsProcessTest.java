@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A running cluster changes from plain text to TLS and enforced rights and back, and no write or read fails meanwhile. */
-@Tag("processes")
+@Tag("extended")
 @Execution(ExecutionMode.CONCURRENT)
 final class TlsProcessTest {
     private static final String OFF = "";

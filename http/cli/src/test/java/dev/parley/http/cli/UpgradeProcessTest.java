@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Level 2 of the log's format lets the events of a process carry the trace of the request that they follow from. A cluster in
  * which one node reads level 1 only goes without, and has it from when that node is replaced.
  */
-@Tag("processes")
+@Tag("extended")
 final class UpgradeProcessTest {
     private static final int NEWEST = EntryCodec.FORMAT_LEVEL;
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes the voters of a cluster that runs in this process, while a client writes through one node and reads through another. */
-@Tag("processes")
+@Tag("extended")
 final class VoterChangeTest {
 
     private static final int NODES = 5;

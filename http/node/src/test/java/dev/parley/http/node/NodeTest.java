@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,7 +77,6 @@ final class NodeTest {
 
     /** Proxies need a moment until they send requests elsewhere. */
     @Test
-    @Tag("processes")
     void aNodeThatStopsIsNotReadyAndServesForItsDelay() throws Exception {
         int port = TestPorts.free(1);
         var config = NodeConfig.from(new ConfigSources()

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,7 +96,6 @@ final class StartingNodeTest {
     }
 
     @Test
-    @Tag("processes")
     void aNodeKnowsFromItsLastRunWhetherRightsAreEnforced() throws Exception {
         String[] ann;
         try (Node node = start(true)) {
