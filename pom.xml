@@ -610,7 +610,6 @@
        -->dev.parley.http.cli.VerifyCommand,<!--
        -->dev.parley.http.message.Problem,<!--
        -->dev.parley.http.message.WebSocketClosing,<!--
-       -->dev.parley.http.node.NodeState,<!--
        -->dev.parley.http.node.PeerTransport,<!--
        -->dev.parley.http.node.SwitchableReplica,<!--
        -->dev.parley.http.node.config.ConfigSources,<!--

@@ -1,17 +1,14 @@
 package dev.parley.http.node;
 
-import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.process.ProcessParts;
-import dev.parley.http.node.runtime.CloseStack;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
-import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.http.server.ParleyHttp;
 import dev.parley.store.storage.DiskShortage;
 import java.time.Duration;
@@ -40,20 +37,14 @@ public final class Node implements AutoCloseable {
      *
      * @param continued whether a node lived in this directory before
      * @param stopDelay how long the port stays open when the node stops
-     * @param opened everything else that has to be closed
-     * @param loops the parts that are started again when they crash
      * @param joined completes when the node has joined the cluster, with a {@link StartFailure} when it never will
      */
     record Parts(
             String id,
             boolean continued,
             Duration stopDelay,
-            NodeEnvironment environment,
-            CloseStack opened,
-            StopSignal stop,
-            SwitchableReplica replica,
+            NodeRuntime runtime,
             NodeState state,
-            LoopSupervisor loops,
             StatusBoard board,
             NodeMonitor monitor,
             ProcessParts processes,
@@ -103,19 +94,19 @@ public final class Node implements AutoCloseable {
 
     /** What the node waits for; empty when it is ready. */
     public String missing() {
-        return parts.replica().missing();
+        return parts.runtime().replica().missing();
     }
 
     /** The same in words for a person, without an end mark. */
     public String waitsFor() {
-        return parts.replica().isJoined()
+        return parts.runtime().replica().isJoined()
                 ? "it follows the cluster's log and is not up to date: " + missing()
-                : parts.state().waitsFor();
+                : parts.state().progress().waitsFor();
     }
 
     /** Completes with one sentence for a person when the node cannot stay in the cluster. Then it is to be closed. */
     public CompletableFuture<String> end() {
-        return parts.state().end();
+        return parts.monitor().end();
     }
 
     /** Why the node refuses writes that take space; empty while its disk has enough. */
@@ -130,12 +121,12 @@ public final class Node implements AutoCloseable {
      * @throws StartFailure when they never will be
      */
     public boolean awaitReady(Duration timeout) {
-        long deadline = parts.environment().nanos().getAsLong() + timeout.toNanos();
-        while (!closed.get() && parts.environment().nanos().getAsLong() - deadline < 0) {
+        long deadline = parts.runtime().nanos() + timeout.toNanos();
+        while (!closed.get() && parts.runtime().nanos() - deadline < 0) {
             if (parts.joined().isCompletedExceptionally()) {
                 StartTask.result(parts.joined());
             }
-            if (parts.replica().status().ready()) {
+            if (parts.runtime().replica().status().ready()) {
                 return true;
             }
             LockSupport.parkNanos(CHECK_READY_EVERY_NANOS);
@@ -153,21 +144,21 @@ public final class Node implements AutoCloseable {
             return;
         }
         LOG.atInfo().log("stopping");
-        long begun = parts.environment().nanos().getAsLong();
+        long begun = parts.runtime().nanos();
         parts.monitor().expectStop();
         parts.board().drain();
-        parts.loops().close();
+        parts.runtime().loops().close();
         parts.processes().close();
-        long delayed = parts.environment().nanos().getAsLong() - begun;
-        parts.stop().of(parts.stopDelay().minusNanos(delayed));
+        long delayed = parts.runtime().nanos() - begun;
+        parts.runtime().stop().of(parts.stopDelay().minusNanos(delayed));
         parts.monitor().close();
-        parts.replica().close();
+        parts.runtime().replica().close();
         Duration rest = ParleyHttp.STOP_PATIENCE.minus(parts.stopDelay());
         parts.http().close(rest.compareTo(LAST_REQUESTS) > 0 ? rest : LAST_REQUESTS);
         parts.auditRoots().end();
-        parts.stop().end();
+        parts.runtime().stop().end();
         awaitEnd(parts.joined());
-        parts.opened().close();
+        parts.runtime().opened().close();
         LOG.atInfo().log("stopped");
     }
 

@@ -3,7 +3,6 @@ package dev.parley.http.node;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.LivenessReconciler;
-import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
@@ -29,12 +28,9 @@ import dev.parley.http.node.ensemble.VoterAutopilot;
 import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.process.ProcessParts;
 import dev.parley.http.node.runtime.CertificateWatch;
-import dev.parley.http.node.runtime.CloseStack;
-import dev.parley.http.node.runtime.HaltOnFault;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
-import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.http.server.ParleyHttp;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,28 +58,14 @@ final class NodeAssembly {
     private final String version;
     private final HttpPort port;
     private final NodeEnvironment environment;
-    private final CloseStack opened = new CloseStack();
-    private final StopSignal stop = new StopSignal();
-    private final SwitchableReplica replica;
-    private final LoopSupervisor loops;
-    private final StoreFiles storeFiles;
-    private final HaltOnFault faults = new HaltOnFault();
-    private final OutgoingPost outgoing;
-    private final ReplicaAssembly agreed;
-    private final CompletableFuture<VoterService> voterService = new CompletableFuture<>();
+    private final NodeRuntime runtime;
 
     NodeAssembly(NodeConfig config, String version, NodeEnvironment environment) {
         this.config = config;
         this.version = version;
         this.port = new HttpPort(config, version);
         this.environment = environment;
-        this.replica = new SwitchableReplica(environment.nanos());
-        this.loops = new LoopSupervisor(environment.nanos());
-        this.outgoing = new OutgoingPost(
-                new Surroundings(config, replica, this::servers)::rule,
-                config.hooks().key().map(BodySignature::new));
-        this.storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
-        this.agreed = new ReplicaAssembly(config, version, environment, opened, stop, replica, loops, storeFiles);
+        this.runtime = NodeRuntime.in(environment);
     }
 
     /**
@@ -94,10 +76,9 @@ final class NodeAssembly {
         try {
             return assemble(overridesPeers);
         } catch (RuntimeException failure) {
-            stop.end();
-            agreed.abandon();
+            runtime.stop().end();
             try {
-                opened.close();
+                runtime.opened().close();
             } catch (RuntimeException unwinding) {
                 failure.addSuppressed(unwinding);
             }
@@ -109,7 +90,7 @@ final class NodeAssembly {
     }
 
     private Node assemble(boolean overridesPeers) {
-        NodeDirectory directory = opened.own(NodeDirectory.open(config.dataDirectory()));
+        NodeDirectory directory = runtime.own(NodeDirectory.open(config.dataDirectory()));
         NodeIdentity identity = directory.identity();
         String id = identity.node(config.nodeId(), environment.secrets());
         Logs.open(config.logging(), id);
@@ -131,86 +112,109 @@ final class NodeAssembly {
             identity.rememberZooKeeper(cluster.connectForOthers());
         }
         var self = new PeerIdentity(id, environment.ids().get());
-        var state = new NodeState(environment.nanos(), config.zookeeper() instanceof ZooKeeperSettings.Embedded);
-        var voters = new VoterService(replica, state, overridesPeers, environment.nanos());
-        state.voters(voters);
-        voterService.complete(voters);
+        var setup = new NodeSetup(config, version, directory, cluster, self);
+        long startNanos = runtime.nanos();
         var board = new StatusBoard(
                 new EventLog(id, self.incarnation().toString(), environment.epochMillis()),
                 new NodeReports(),
                 Subsystems.starting(SUBSYSTEMS));
 
         // Loops and links, which need no tables.
-        opened.own(loops::close);
-        var exposure = new Exposure(config, replica);
-        state.exposed(exposure::isThere);
-        Thread.ofVirtual().name("exposure").start(() -> exposure.remind(stop));
-        Thread.ofVirtual().name("permissions").start(() -> directory.keepPrivate(stop));
+        runtime.own(runtime.loops()::close);
+        var exposure = new Exposure(config, runtime.replica());
+        Thread.ofVirtual().name("exposure").start(() -> exposure.remind(runtime.stop()));
+        Thread.ofVirtual().name("permissions").start(() -> directory.keepPrivate(runtime.stop()));
         EnforcementMark mark = identity.enforcement();
-        var gossip = opened.own(GossipParts.open(
-                cluster, self, directory.gossip(), mark, replica, board.reports(), loops, environment));
-        state.suspected(gossip.mesh()::suspected);
-        AuditWriter audit = opened.own(AuditWriter.open(
+        var gossip = runtime.own(GossipParts.open(
+                cluster,
+                self,
+                directory.gossip(),
+                mark,
+                runtime.replica(),
+                board.reports(),
+                runtime.loops(),
+                environment));
+        var progress = new JoinProgress(config.storage().logBytesMax());
+        var server = new NodeServer(setup, runtime.faults());
+        var storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
+        var voters = new VoterService(
+                runtime.replica(),
+                progress.presence()::alive,
+                gossip.mesh()::suspected,
+                overridesPeers,
+                environment.nanos());
+        var state = new NodeState(
+                setup, progress, server, voters, gossip.mesh(), storeFiles, exposure, environment.nanos(), startNanos);
+        var outgoing = new OutgoingPost(
+                new Surroundings(config, runtime.replica(), () -> servers(voters))::rule,
+                config.hooks().key().map(BodySignature::new));
+        AuditWriter audit = runtime.own(AuditWriter.open(
                 directory.audit(),
                 id,
                 config.audit().level(),
                 config.audit().whenFull(),
                 () -> environment.ids().get().toString(),
                 environment.epochMillis()));
-        AuditRoots auditRoots = new AuditRoots(audit, replica, id);
-        Thread.ofVirtual().name("audit-roots").start(() -> auditRoots.run(stop::of));
+        AuditRoots auditRoots = new AuditRoots(audit, runtime.replica(), id);
+        Thread.ofVirtual().name("audit-roots").start(() -> auditRoots.run(runtime.stop()::of));
         CompletableFuture<ParleyHttp> http = new CompletableFuture<>();
-        NodeMonitor monitor = opened.own(monitor(self, state, board, gossip, http));
+        NodeMonitor monitor = runtime.own(monitor(self, state, board, gossip, http));
         monitor.start();
-        ProcessParts processes = opened.own(ProcessParts.open(
+        ProcessParts processes = runtime.own(ProcessParts.open(
                 id,
                 config.processes(),
-                replica,
+                runtime.replica(),
                 board,
-                state::sessionTimeout,
+                progress::sessionTimeout,
                 directory.forProcesses(),
                 text -> InternalApi.sign(cluster.secret(), text),
                 outgoing,
-                faults,
+                runtime.faults(),
                 environment));
 
+        var agreed = new ReplicaAssembly(setup, runtime, storeFiles);
+        var services = new NodeServices(
+                runtime.replica(),
+                state,
+                internalApi(setup, voters, agreed),
+                gossip.forRequests(),
+                storeFiles,
+                board,
+                processes,
+                clocks());
+
         // Both take their time, and neither needs the other to begin.
-        StartTask.run("listen", http, () -> listen(self, cluster, state, gossip, board, processes, audit, mark));
+        StartTask.run("listen", http, () -> runtime.own(port.listen(id, cluster, services, audit, mark)));
         try {
-            agreed.open(self, cluster, directory, state, voters, board, gossip, faults);
-            agreed.startLoops(self.node(), cluster, board.events(), gossip, outgoing);
+            agreed.open(progress, server, voters, board, gossip);
+            agreed.startLoops(board.events(), gossip, outgoing);
             tls.ifPresent(ours -> follow(ours, cluster, board.events()));
             config.voters()
-                    .map(settings -> new VoterAutopilot(settings, voters, replica, environment.nanos()))
-                    .ifPresent(autopilot -> loops.part("voters").execute(() -> autopilot.run(stop)));
+                    .map(settings -> new VoterAutopilot(settings, voters, runtime.replica(), environment.nanos()))
+                    .ifPresent(
+                            autopilot -> runtime.loops().part("voters").execute(() -> autopilot.run(runtime.stop())));
+            return new Node(new Node.Parts(
+                    id,
+                    directory.isContinued(),
+                    config.http().stopDelay(),
+                    runtime,
+                    state,
+                    board,
+                    monitor,
+                    processes,
+                    auditRoots,
+                    StartTask.result(http),
+                    agreed.joined()));
         } catch (RuntimeException failure) {
             http.handle((listening, refused) -> listening).join();
+            runtime.stop().end();
+            agreed.abandon();
             throw failure;
         }
-        return new Node(new Node.Parts(
-                id,
-                directory.isContinued(),
-                config.http().stopDelay(),
-                environment,
-                opened,
-                stop,
-                replica,
-                state,
-                loops,
-                board,
-                monitor,
-                processes,
-                auditRoots,
-                StartTask.result(http),
-                agreed.joined()));
     }
 
-    private Optional<EnsembleView> ensemble() {
-        return voterService.isDone() ? voterService.join().view() : Optional.empty();
-    }
-
-    private List<ServerRecord> servers() {
-        return ensemble().map(EnsembleView::servers).orElse(List.of());
+    private static List<ServerRecord> servers(VoterService voters) {
+        return voters.view().map(EnsembleView::servers).orElse(List.of());
     }
 
     private void follow(NodeTls tls, ClusterAccess cluster, EventLog events) {
@@ -219,7 +223,7 @@ final class NodeAssembly {
             ZooKeeperTls.renewed();
         };
         var watch = new CertificateWatch(tls, events, use, environment.epochMillis());
-        loops.part("certificates").execute(() -> watch.run(stop));
+        runtime.loops().part("certificates").execute(() -> watch.run(runtime.stop()));
     }
 
     private NodeMonitor monitor(
@@ -231,42 +235,44 @@ final class NodeAssembly {
         var reconciler = new LivenessReconciler(
                 self, version, config.labels(), config.zookeeper().expectedNodes());
         Map<String, BooleanSupplier> working = Map.of(
-                "persistence", storeFiles::isOpen,
-                "store", () -> replica.status().ready(),
+                "persistence", state.storeFiles()::isOpen,
+                "store", () -> runtime.replica().status().ready(),
                 "cluster", () -> state.zookeeper().state().equals("connected"),
                 "notification", () -> !gossip.mesh().self().node().isEmpty(),
                 "gateway", () -> http.isDone() && !board.isDraining());
         return new NodeMonitor(new NodeMonitor.Parts(
-                self, reconciler, replica, gossip.mesh(), state, board, working, loops, environment));
+                self,
+                reconciler,
+                runtime.replica(),
+                gossip.mesh(),
+                state,
+                state.progress().presence(),
+                board,
+                working,
+                runtime.loops(),
+                environment));
     }
 
-    private ParleyHttp listen(
-            PeerIdentity self,
-            ClusterAccess cluster,
-            NodeState state,
-            GossipParts gossip,
-            StatusBoard board,
-            ProcessParts processes,
-            AuditWriter audit,
-            EnforcementMark mark) {
-        var internal = new InternalApi(
-                self,
+    private InternalApi internalApi(NodeSetup setup, VoterService voters, ReplicaAssembly agreed) {
+        ClusterAccess cluster = setup.cluster();
+        return new InternalApi(
+                setup.self(),
                 cluster.secret(),
                 config.otherSecrets(),
                 cluster.id(),
-                () -> ensemble()
+                () -> voters.view()
                         .flatMap(EnsembleView::changedConnectString)
                         .map(hosts -> hosts + ClusterAccess.ROOT)
                         .orElseGet(cluster::connectForOthers),
                 agreed::bootstrap,
                 agreed::snapshots);
-        var clocks = new Environment(
+    }
+
+    private Environment clocks() {
+        return new Environment(
                 environment.nanos(),
                 environment.epochMillis(),
                 RequestIds.countingFrom(environment.ids().get()),
                 environment.secrets());
-        var services =
-                new NodeServices(replica, state, internal, gossip.forRequests(), storeFiles, board, processes, clocks);
-        return opened.own(port.listen(self.node(), cluster, services, audit, mark));
     }
 }

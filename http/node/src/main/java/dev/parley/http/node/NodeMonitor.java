@@ -11,6 +11,7 @@ import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
 import dev.parley.coordination.health.SuspectTracker;
+import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.store.command.LivenessCommand;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -58,6 +60,7 @@ final class NodeMonitor implements AutoCloseable {
     private static final Duration ROUND_EVERY = Duration.ofMillis(500);
 
     private final Parts parts;
+    private final CompletableFuture<String> end = new CompletableFuture<>();
     private final StopSignal pause = new StopSignal();
     private final AtomicInteger underWay = new AtomicInteger();
     private final Thread thread = Thread.ofPlatform().daemon().name("control").unstarted(this::run);
@@ -80,7 +83,8 @@ final class NodeMonitor implements AutoCloseable {
             LivenessReconciler roster,
             SwitchableReplica replica,
             Mesh mesh,
-            NodeState surroundings,
+            NodeFacts facts,
+            Presence presence,
             StatusBoard board,
             Map<String, BooleanSupplier> working,
             LoopSupervisor supervised,
@@ -99,6 +103,11 @@ final class NodeMonitor implements AutoCloseable {
         parts.board().events().add(Event.SYSTEM, "initialization_started", "");
         tellOfEach("subsystem_starting");
         thread.start();
+    }
+
+    /** Completes with the reason when the node cannot stay in the cluster. */
+    CompletableFuture<String> end() {
+        return end.copy();
     }
 
     /** From now on parts end because they are told to, which is no failure. */
@@ -154,7 +163,7 @@ final class NodeMonitor implements AutoCloseable {
     }
 
     private void tellOfDisk() {
-        Optional<DiskShortage> shortage = parts.surroundings().diskShortage();
+        Optional<DiskShortage> shortage = parts.facts().diskShortage();
         if (shortage.isPresent() != diskShort) {
             diskShort = shortage.isPresent();
             shortage.ifPresentOrElse(
@@ -232,7 +241,7 @@ final class NodeMonitor implements AutoCloseable {
     }
 
     private void lookAtPeers(Set<String> attending) {
-        for (SuspectTracker.Change change : suspicions.look(parts.surroundings().suspected(), attending)) {
+        for (SuspectTracker.Change change : suspicions.look(parts.facts().suspected(), attending)) {
             parts.board().events().add(Event.CLUSTER, change.event(), "", new Field("node", change.node()));
             LOG.atInfo()
                     .addKeyValue("event", change.event())
@@ -284,7 +293,7 @@ final class NodeMonitor implements AutoCloseable {
 
     /** While this node's tables are replaced nobody is to act on what it lists: it is behind, and will list it again in order. */
     private void holdWhileRebuilding() {
-        boolean rebuilding = parts.surroundings().rebuild().isPresent();
+        boolean rebuilding = parts.facts().rebuild().isPresent();
         if (rebuilding && rebuildHold.isEmpty()) {
             rebuildHold = Optional.of(parts.board()
                     .events()
@@ -306,12 +315,14 @@ final class NodeMonitor implements AutoCloseable {
         if (!status.ready() || underWay.get() > 0) {
             return;
         }
-        parts.roster().replacedBy(members, parts.surroundings().everyone()).ifPresent(other -> parts.surroundings()
-                .mustEnd(NameClaim.inUse(other) + "; this node, which had the name before, ends"));
+        parts.roster()
+                .replacedBy(members, parts.presence().everyone())
+                .ifPresent(
+                        other -> end.complete(NameClaim.inUse(other) + "; this node, which had the name before, ends"));
         List<LivenessCommand> commands = parts.roster()
                 .decide(
                         members,
-                        parts.surroundings().everyone(),
+                        parts.presence().everyone(),
                         status.leader() ? status.epoch() : 0,
                         parts.board().events().stamp(),
                         parts.ambient().nanos().getAsLong());

@@ -12,24 +12,27 @@ import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.ensemble.OwnServer;
 import dev.parley.http.node.ensemble.StoredVoters;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.replica.FaultHandler;
 import java.util.Optional;
 
 /** The {@link OwnServer} of a node, whether the node started with it or gets it later. Thread-safe. */
 final class NodeServer implements OwnServer, AutoCloseable {
 
-    private final ClusterJoin.Parts parts;
+    private final NodeSetup setup;
+    private final FaultHandler faults;
     private volatile Optional<Running> running = Optional.empty();
     private boolean closed;
 
-    NodeServer(ClusterJoin.Parts parts) {
-        this.parts = parts;
+    NodeServer(NodeSetup setup, FaultHandler faults) {
+        this.setup = setup;
+        this.faults = faults;
     }
 
     /** Starts the server that the node's configuration or its stored ensemble describes. */
     synchronized Ensemble.Embedded open(ZooKeeperSettings.Embedded settings, boolean firstFormation) {
-        EmbeddedZooKeeper server = serve(parts.cluster(), firstFormation, guard().membershipStore(settings));
+        EmbeddedZooKeeper server = serve(setup.cluster(), firstFormation, guard().membershipStore(settings));
         var ensemble = new Ensemble.Embedded(server);
-        running = Optional.of(new Running(ensemble, describe(parts.cluster())));
+        running = Optional.of(new Running(ensemble, describe(setup.cluster())));
         return ensemble;
     }
 
@@ -40,22 +43,22 @@ final class NodeServer implements OwnServer, AutoCloseable {
 
     @Override
     public ServerRecord describe(int serverId) {
-        return describe(parts.cluster().with(EnsembleGuard.settingsOfJoined(parts.config(), serverId)));
+        return describe(setup.cluster().with(EnsembleGuard.settingsOfJoined(setup.config(), serverId)));
     }
 
     private ServerRecord describe(ClusterAccess access) {
-        return access.serverRecord(parts.self().node()).orElseThrow();
+        return access.serverRecord(setup.self().node()).orElseThrow();
     }
 
     @Override
     public synchronized void start(int serverId, Membership voters) {
-        ZooKeeperSettings.Embedded settings = EnsembleGuard.settingsOfJoined(parts.config(), serverId);
+        ZooKeeperSettings.Embedded settings = EnsembleGuard.settingsOfJoined(setup.config(), serverId);
         ZooKeeperPeer self = settings.self();
         LocalAddress.problem(self.host()).ifPresent(problem -> {
             throw new StartFailure(problem + "; the server listens at the host of http.advertise-url");
         });
-        ClusterAccess access = parts.cluster().with(settings);
-        EmbeddedZooKeeper.setAsideData(parts.zookeeperDirectory());
+        ClusterAccess access = setup.cluster().with(settings);
+        EmbeddedZooKeeper.setAsideData(setup.directory().zookeeper());
         StoredVoters store = guard().unsavedMembershipStore(serverId, voters);
         EmbeddedZooKeeper server = serve(access, false, store);
         // The client checks the host in the server's certificate, because it was set up for the servers of other nodes.
@@ -68,16 +71,15 @@ final class NodeServer implements OwnServer, AutoCloseable {
             throw failure;
         }
         running = Optional.of(new Running(ensemble, describe(access)));
-        parts.surroundings().runsServer();
     }
 
     @Override
     public void rememberVoters(String connectString) {
-        parts.identity().rememberZooKeeper(connectString + ClusterAccess.ROOT);
+        setup.directory().identity().rememberZooKeeper(connectString + ClusterAccess.ROOT);
     }
 
     private EnsembleGuard guard() {
-        return new EnsembleGuard(parts.config().dataDirectory());
+        return new EnsembleGuard(setup.config().dataDirectory());
     }
 
     private EmbeddedZooKeeper serve(ClusterAccess access, boolean firstFormation, MembershipStore store) {
@@ -86,11 +88,11 @@ final class NodeServer implements OwnServer, AutoCloseable {
         }
         try {
             var opening = EmbeddedZooKeeper.open(
-                    access.embedded(parts.zookeeperDirectory()).orElseThrow(),
+                    access.embedded(setup.directory().zookeeper()).orElseThrow(),
                     store,
                     firstFormation,
-                    parts.config().backups(),
-                    why -> parts.faults().fault(why, new IllegalStateException(why)));
+                    setup.config().backups(),
+                    why -> faults.fault(why, new IllegalStateException(why)));
             return switch (opening) {
                 case EmbeddedZooKeeper.Opening.Started started -> started.server();
                 case EmbeddedZooKeeper.Opening.Refused refused -> throw new StartFailure(refused.message());

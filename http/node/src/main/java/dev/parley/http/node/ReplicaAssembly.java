@@ -5,13 +5,10 @@ import dev.parley.coordination.config.ConfigNotifier;
 import dev.parley.coordination.config.ConfigVoter;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
-import dev.parley.coordination.gossip.PeerIdentity;
-import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.http.api.cluster.SnapshotOffers;
-import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.LocalTables;
 import dev.parley.http.node.directory.MemberFile;
@@ -19,11 +16,7 @@ import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.StoreFiles;
 import dev.parley.http.node.directory.UnfoundedLog;
 import dev.parley.http.node.ensemble.VoterService;
-import dev.parley.http.node.runtime.CloseStack;
-import dev.parley.http.node.runtime.HaltOnFault;
-import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartTask;
-import dev.parley.http.node.runtime.StopSignal;
 import dev.parley.http.node.snapshot.SnapshotFetch;
 import dev.parley.http.node.snapshot.SnapshotLender;
 import dev.parley.store.table.TableStore;
@@ -39,34 +32,16 @@ import java.util.stream.Stream;
  * {@link #bootstrap} and {@link #snapshots} at any time; all else is used once, by the thread of {@link NodeAssembly}.
  */
 final class ReplicaAssembly {
-    private final NodeConfig config;
-    private final String version;
-    private final NodeEnvironment environment;
-    private final CloseStack opened;
-    private final StopSignal stop;
-    private final SwitchableReplica replica;
-    private final LoopSupervisor loops;
+    private final NodeSetup setup;
+    private final NodeRuntime runtime;
     private final StoreFiles storeFiles;
     private final CompletableFuture<BootstrapCheck> bootstrap = new CompletableFuture<>();
     private final CompletableFuture<SnapshotLender> lender = new CompletableFuture<>();
     private CompletableFuture<Void> joined = CompletableFuture.completedFuture(null);
 
-    ReplicaAssembly(
-            NodeConfig config,
-            String version,
-            NodeEnvironment environment,
-            CloseStack opened,
-            StopSignal stop,
-            SwitchableReplica replica,
-            LoopSupervisor loops,
-            StoreFiles storeFiles) {
-        this.config = config;
-        this.version = version;
-        this.environment = environment;
-        this.opened = opened;
-        this.stop = stop;
-        this.replica = replica;
-        this.loops = loops;
+    ReplicaAssembly(NodeSetup setup, NodeRuntime runtime, StoreFiles storeFiles) {
+        this.setup = setup;
+        this.runtime = runtime;
         this.storeFiles = storeFiles;
     }
 
@@ -93,100 +68,84 @@ final class ReplicaAssembly {
     }
 
     /** Opens the tables, and begins to join the cluster. */
-    void open(
-            PeerIdentity self,
-            ClusterAccess cluster,
-            NodeDirectory directory,
-            NodeState state,
-            VoterService voters,
-            StatusBoard board,
-            GossipParts gossip,
-            HaltOnFault faults) {
-        List<String> others = urlsKnownOfOthers(self.node(), directory);
-        TableStore store = LocalTables.open(
-                directory.tables(),
-                config.storage(),
-                storeFiles.turns(),
-                others.isEmpty() && !isJoined(),
-                opened,
-                environment);
-        state.setAsideIn(directory.tables());
-        state.diskShortage(store::diskShortage);
-        state.logBytesMax(config.storage().logBytesMax());
-        Optional<UnfoundedLog> newLog = UnfoundedLog.in(directory.identity());
-        newLog.ifPresent(pending -> pending.checkTables(store, directory));
-        storeFiles.open(store);
-        bootstrap.complete(bootstrapCheck(cluster, directory, store, newLog));
-        lender.complete(opened.own(new SnapshotLender(storeFiles, replica, environment)));
-        var snapshots = new SnapshotFetch(
-                directory.tables(),
-                cluster.secret(),
-                cluster.peers(),
-                () -> Stream.concat(state.urlsOfOthers(self.node()).stream(), others.stream())
-                        .distinct()
-                        .toList(),
-                environment.ids(),
-                stop,
-                state::rebuild);
-        var way = new ClusterJoin(new ClusterJoin.Parts(
-                config,
-                cluster,
-                self,
-                version,
-                directory.zookeeper(),
-                store,
-                newLog,
-                snapshots,
-                lender.join(),
-                gossip.readIndexes(),
-                directory.identity(),
-                replica,
-                bootstrap.join(),
-                state,
-                voters,
-                board::isDraining,
-                storeFiles::share,
-                loops.part("leadership"),
-                opened,
-                faults,
-                environment,
-                environment.nanos().getAsLong(),
-                stop));
+    void open(JoinProgress progress, NodeServer server, VoterService voters, StatusBoard board, GossipParts gossip) {
+        OpenTables tables = openTables(progress);
+        var join = new ClusterJoin(setup, runtime, progress, server, voters, storeFiles);
+        var ensembleStart = new EnsembleStart(setup, runtime, tables, progress, server);
+        var discovery = new LogDiscovery(setup, runtime, tables, progress);
+        var replicaStart = new ReplicaStart(setup, runtime, tables, progress, gossip.readIndexes(), board::isDraining);
         joined = new CompletableFuture<>();
         StartTask.run("joining", joined, () -> {
-            way.run();
+            join.run(ensembleStart, discovery, replicaStart);
             return null;
         });
     }
 
+    private OpenTables openTables(JoinProgress progress) {
+        NodeDirectory directory = setup.directory();
+        ClusterAccess cluster = setup.cluster();
+        String self = setup.self().node();
+        List<String> others = urlsKnownOfOthers(self, directory);
+        TableStore store = LocalTables.open(
+                directory.tables(),
+                setup.config().storage(),
+                storeFiles.turns(),
+                others.isEmpty() && !isJoined(),
+                runtime.opened(),
+                runtime.environment());
+        Optional<UnfoundedLog> newLog = UnfoundedLog.in(directory.identity());
+        newLog.ifPresent(pending -> pending.checkTables(store, directory));
+        storeFiles.open(store);
+        bootstrap.complete(bootstrapCheck(cluster, directory, store, newLog));
+        lender.complete(runtime.own(new SnapshotLender(storeFiles, runtime.replica(), runtime.environment())));
+        var snapshots = new SnapshotFetch(
+                directory.tables(),
+                cluster.secret(),
+                cluster.peers(),
+                () -> Stream.concat(progress.presence().urlsOfOthers(self).stream(), others.stream())
+                        .distinct()
+                        .toList(),
+                runtime.environment().ids(),
+                runtime.stop(),
+                progress::rebuild);
+        return new OpenTables(store, newLog, bootstrap.join(), snapshots, lender.join());
+    }
+
     /** Starts what works on the agreed state: votes on the configuration, hooks, and the comparison of digests. */
-    void startLoops(String node, ClusterAccess cluster, EventLog events, GossipParts gossip, OutgoingPost outgoing) {
-        opened.own(ConfigVoter.start(
-                replica,
+    void startLoops(EventLog events, GossipParts gossip, OutgoingPost outgoing) {
+        String node = setup.self().node();
+        ClusterAccess cluster = setup.cluster();
+        runtime.own(ConfigVoter.start(
+                runtime.replica(),
                 node,
-                ConfigChecker.withInstalledValidators(config.sealingKeys()),
-                environment.nanos(),
+                ConfigChecker.withInstalledValidators(setup.config().sealingKeys()),
+                runtime.environment().nanos(),
                 new ConfigNotifier(gossip.forRequests().channels())));
-        opened.own(EventPublisher.start(
-                replica, events, config.http().allowedHookHosts(), outgoing, loops.part("hooks"), environment));
+        runtime.own(EventPublisher.start(
+                runtime.replica(),
+                events,
+                setup.config().http().allowedHookHosts(),
+                outgoing,
+                runtime.loops().part("hooks"),
+                runtime.environment()));
         var digests = new DigestWatch(
                 node,
-                replica,
+                runtime.replica(),
                 new PeerClient(cluster.secret(), cluster.peers())::get,
                 what -> events.add(Event.INTEGRITY, "digest_differs", "", new Field("what", what)),
                 storeFiles::giveUp);
-        loops.part("digests").execute(() -> digests.run(stop));
+        runtime.loops().part("digests").execute(() -> digests.run(runtime.stop()));
     }
 
     /** By hearsay: there is a cluster, whatever this directory holds. */
     private boolean isJoined() {
-        return config.zookeeper() instanceof ZooKeeperSettings.External external && !external.mayFound();
+        return setup.config().zookeeper() instanceof ZooKeeperSettings.External external && !external.mayFound();
     }
 
     /** The other nodes that are known without ZooKeeper: configured, or members when this node ran last. */
     private List<String> urlsKnownOfOthers(String self, NodeDirectory directory) {
         List<String> urls = new ArrayList<>();
-        if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded) {
+        if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded) {
             embedded.others().forEach(peer -> urls.add(peer.url()));
         }
         new MemberFile(directory.gossip())
@@ -204,7 +163,7 @@ final class ReplicaAssembly {
                 store.log().isPresent() || directory.identity().knownLog().isPresent();
         boolean followsLog = hasFollowed && !bringsData;
         var client = new PeerClient(cluster.secret(), cluster.peers());
-        return switch (config.zookeeper()) {
+        return switch (setup.config().zookeeper()) {
             case ZooKeeperSettings.External external ->
                 new BootstrapCheck(external.mayFound(), false, followsLog, bringsData, List.of(), client);
             case ZooKeeperSettings.Embedded embedded ->

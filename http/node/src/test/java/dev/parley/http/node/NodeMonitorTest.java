@@ -15,6 +15,7 @@ import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
+import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
@@ -57,7 +58,8 @@ final class NodeMonitorTest {
                 new LivenessReconciler(self, "1", List.of(), 1),
                 replica,
                 alone,
-                new NodeState(System::nanoTime, true),
+                new TestFacts(),
+                new Presence(),
                 new StatusBoard(events, new NodeReports(), Subsystems.starting(List.of(parts))),
                 Map.of(),
                 new LoopSupervisor(System::nanoTime),

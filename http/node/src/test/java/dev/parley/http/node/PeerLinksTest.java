@@ -23,6 +23,7 @@ import dev.parley.coordination.health.Subsystems;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.cluster.SnapshotOffers;
+import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.api.resource.HttpConfig;
@@ -89,7 +90,7 @@ class PeerLinksTest {
                     new HttpConfig("127.0.0.1", port, name, "test", "1", List.of()),
                     new NodeServices(
                             new SwitchableReplica(System::nanoTime),
-                            new NodeState(System::nanoTime, true),
+                            new TestFacts(),
                             internal,
                             new GossipServices(
                                     mesh,

@@ -2,6 +2,7 @@ package dev.parley.http.node.directory;
 
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.storage.DiskShortage;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock;
 import dev.parley.store.table.TableStore;
@@ -34,6 +35,11 @@ public final class StoreFiles implements Checkpoints {
 
     public void open(TableStore store) {
         tables.complete(store);
+    }
+
+    /** Empty while the disk has enough space, or the tables are not open yet. */
+    public Optional<DiskShortage> diskShortage() {
+        return tables.isDone() ? tables.join().diskShortage() : Optional.empty();
     }
 
     /** From now on the other nodes are asked. */

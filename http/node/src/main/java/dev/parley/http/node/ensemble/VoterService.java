@@ -5,7 +5,6 @@ import dev.parley.coordination.zookeeper.voters.EnsembleView;
 import dev.parley.coordination.zookeeper.voters.ServerRecord;
 import dev.parley.coordination.zookeeper.voters.VoterChange;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
-import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.cluster.Voters;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Members;
@@ -14,20 +13,28 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Counts and changes the voters for the API, based on the agent's view of the ensemble and on this node's view of who is alive. */
 public final class VoterService implements Voters {
 
     private final Replica replica;
-    private final NodeFacts facts;
+    private final Supplier<Set<String>> alive;
+    private final Supplier<Set<String>> suspected;
     private final boolean overridesPeers;
     private final LongSupplier nanos;
     private volatile Optional<EnsembleAgent> agent = Optional.empty();
 
-    public VoterService(Replica replica, NodeFacts facts, boolean overridesPeers, LongSupplier nanos) {
+    public VoterService(
+            Replica replica,
+            Supplier<Set<String>> alive,
+            Supplier<Set<String>> suspected,
+            boolean overridesPeers,
+            LongSupplier nanos) {
         this.nanos = nanos;
         this.replica = replica;
-        this.facts = facts;
+        this.alive = alive;
+        this.suspected = suspected;
         this.overridesPeers = overridesPeers;
     }
 
@@ -67,8 +74,8 @@ public final class VoterService implements Voters {
     }
 
     Set<String> liveNodes() {
-        Set<String> live = new HashSet<>(facts.alive());
-        live.removeAll(facts.suspected());
+        Set<String> live = new HashSet<>(alive.get());
+        live.removeAll(suspected.get());
         return live;
     }
 

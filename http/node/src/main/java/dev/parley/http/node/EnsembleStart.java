@@ -1,0 +1,104 @@
+package dev.parley.http.node;
+
+import dev.parley.coordination.zookeeper.connection.Ensemble;
+import dev.parley.http.node.config.ZooKeeperPeer;
+import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.ensemble.EnsembleGuard;
+import dev.parley.http.node.runtime.StartFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The first step of {@link ClusterJoin}: finds the node's ZooKeeper ensemble, and starts the embedded server if the node has one. */
+final class EnsembleStart {
+    private static final Duration AGAIN_SOON = Duration.ofMillis(100);
+
+    private final NodeSetup setup;
+    private final NodeRuntime runtime;
+    private final OpenTables tables;
+    private final JoinProgress progress;
+    private final NodeServer server;
+    private final JoinMessages messages;
+
+    EnsembleStart(NodeSetup setup, NodeRuntime runtime, OpenTables tables, JoinProgress progress, NodeServer server) {
+        this.setup = setup;
+        this.runtime = runtime;
+        this.tables = tables;
+        this.progress = progress;
+        this.server = server;
+        this.messages = setup.joinMessages();
+    }
+
+    /** @return empty if the node stops first */
+    Optional<Ensemble> ensemble() {
+        var guard = new EnsembleGuard(setup.config().dataDirectory());
+        return switch (setup.config().zookeeper()) {
+            case ZooKeeperSettings.External external -> {
+                if (tables.newLog().isPresent()) {
+                    guard.forgetMembership();
+                }
+                yield Optional.of(new Ensemble.External(external.hosts()));
+            }
+            case ZooKeeperSettings.Embedded embedded -> {
+                runtime.replica().shut("peers");
+                progress.waitsFor("at the first start every peer must be there, and not all of "
+                        + messages.urls(embedded.others()) + " answer");
+                tables.store()
+                        .log()
+                        // After a change of the voters, the founding addresses may belong to another cluster.
+                        .filter(log -> tables.newLog().isEmpty() && !guard.hasMembership())
+                        .flatMap(tables.bootstrap()::peerOfAnotherLog)
+                        .ifPresent(peer -> {
+                            throw new StartFailure(messages.otherCluster(peer.url()));
+                        });
+
+                yield tables.bootstrap()
+                        .isFirstFormation(runtime.stop())
+                        .filter(first ->
+                                embedded.others().isEmpty() && !guard.hasMembership() || canListen(embedded.self()))
+                        .map(first -> {
+                            guard.admit(embedded, () -> requireSameEnsembleAsPeers(embedded));
+                            return server.open(embedded, first);
+                        });
+            }
+        };
+    }
+
+    private void requireSameEnsembleAsPeers(ZooKeeperSettings.Embedded embedded) {
+        if (tables.newLog().isEmpty()) {
+            tables.bootstrap().peerOfAnotherEnsemble(embedded.serverId()).ifPresent(peer -> {
+                throw new StartFailure(messages.otherEnsemble(peer));
+            });
+        }
+    }
+
+    /**
+     * ZooKeeper ends when it cannot listen to its peers. But the name service may not know a container yet that has
+     * just started, and an outgoing connection may have the port for a while.
+     *
+     * @return false when the node stops
+     */
+    private boolean canListen(ZooKeeperPeer self) {
+        do {
+            String problem = problemOf(self);
+            if (problem.isEmpty()) {
+                return true;
+            }
+            progress.waitsFor(problem);
+        } while (runtime.stop().of(AGAIN_SOON));
+        return false;
+    }
+
+    private static String problemOf(ZooKeeperPeer self) {
+        Optional<String> address = LocalAddress.problem(self.host());
+        if (address.isPresent()) {
+            return address.get() + "; zookeeper.embedded.peers has it for server " + self.serverId();
+        }
+        for (int port : List.of(self.quorumPort(), self.electionPort())) {
+            if (LocalAddress.isTaken(self.host(), port)) {
+                return "port " + port + " of " + self.host() + ", which this node's ZooKeeper wants, is taken";
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,82 @@
+package dev.parley.http.node;
+
+import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.http.api.cluster.NodeFacts.Rebuild;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How far a node has come in joining its cluster. A node answers HTTP requests long before it has joined, so this is the part of its state
+ * that cannot be known when it is built. Any thread may read it.
+ */
+final class JoinProgress {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+    private static final Duration SESSION_TIMEOUT_UNTIL_CONNECTED = Duration.ofSeconds(6);
+
+    private final Presence presence = new Presence();
+    private volatile String waitsFor = "it has just begun to start";
+    private volatile Optional<EnsembleConnection> connection = Optional.empty();
+    private volatile Optional<Rebuild> rebuild = Optional.empty();
+    private volatile long logBytesMax;
+    private String lastWarning = ""; // used by the joining thread only
+
+    /** @param logBytesMax the configured limit, which ZooKeeper's quota may lower later */
+    JoinProgress(long logBytesMax) {
+        this.logBytesMax = logBytesMax;
+    }
+
+    Presence presence() {
+        return presence;
+    }
+
+    /** @param sentence what keeps this node from joining, without a final period */
+    void waitsFor(String sentence) {
+        waitsFor = sentence;
+    }
+
+    String waitsFor() {
+        return waitsFor;
+    }
+
+    /** Logs a warning unless the previous one was for the same state. */
+    void warnOnce(String state, String detail) {
+        if (!lastWarning.equals(state)) {
+            lastWarning = state;
+            LOG.atWarn()
+                    .addKeyValue("state", state)
+                    .addKeyValue("detail", detail)
+                    .log("not joined yet");
+        }
+    }
+
+    void opened(EnsembleConnection opened) {
+        connection = Optional.of(opened);
+    }
+
+    boolean isConnected() {
+        return connection.filter(EnsembleConnection::isConnected).isPresent();
+    }
+
+    /** How long this node may be silent before the others consider it gone. */
+    Duration sessionTimeout() {
+        return connection.map(EnsembleConnection::sessionTimeout).orElse(SESSION_TIMEOUT_UNTIL_CONNECTED);
+    }
+
+    void rebuild(Optional<Rebuild> current) {
+        rebuild = current;
+    }
+
+    Optional<Rebuild> rebuild() {
+        return rebuild;
+    }
+
+    void logBytesMax(long bytes) {
+        logBytesMax = bytes;
+    }
+
+    long logBytesMax() {
+        return logBytesMax;
+    }
+}
