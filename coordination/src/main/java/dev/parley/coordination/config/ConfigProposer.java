@@ -70,6 +70,11 @@ public final class ConfigProposer {
         this.notifier = notifier;
     }
 
+    /** The same proposer, submitting through another view of the replica, such as that of one user. */
+    public ConfigProposer on(Replica other) {
+        return new ConfigProposer(other, checker, nanos, members, node, notifier);
+    }
+
     /** Whether a member has applied a revision, by asking that member. */
     @FunctionalInterface
     public interface MemberRevisions {

@@ -29,9 +29,4 @@ public record NodeServices(
         Checkpoints checkpoints,
         StatusBoard board,
         ProcessService processes,
-        Environment environment) {
-    /** The same, with another view of the agreed state. */
-    public NodeServices with(Replica other) {
-        return new NodeServices(other, facts, internal, gossip, checkpoints, board, processes, environment);
-    }
-}
+        Environment environment) {}

@@ -5,7 +5,6 @@ import dev.parley.coordination.config.ConfigNotifier;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.RolloutReaders;
 import dev.parley.coordination.health.StatusBoard;
-import dev.parley.coordination.lock.LockWait;
 import dev.parley.coordination.process.ProcessWait;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.access.AccessControl;
@@ -69,7 +68,6 @@ import dev.parley.http.api.maintenance.CompactResource;
 import dev.parley.http.api.maintenance.ProofResource;
 import dev.parley.http.api.maintenance.RestoreResource;
 import dev.parley.http.api.maintenance.ScrubResource;
-import dev.parley.http.api.openapi.OpenApiResource;
 import dev.parley.http.api.process.ProcessBatch;
 import dev.parley.http.api.process.ProcessLogs;
 import dev.parley.http.api.process.ProcessResource;
@@ -77,40 +75,36 @@ import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.api.resource.LongPoll;
 import dev.parley.http.api.resource.PeerReads;
+import dev.parley.http.api.resource.Protocol;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.spring.SpringResource;
 import dev.parley.http.api.watch.WatchResource;
 import dev.parley.http.api.watch.WatchService;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.api.watch.WatchesResource;
-import dev.parley.http.etcd.EtcdApi;
-import dev.parley.http.etcd.EtcdNode;
-import dev.parley.http.etcd.GatewayResource;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.replica.Replica;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Makes the routes of the API from what a node offers. */
-public final class Routes {
-    private Routes() {}
+/** Parley's own protocol: creates its resources from what a node offers. */
+public final class Routes implements Protocol {
+    private final List<Resource> resources;
+    private final ApplicationReads applicationReads;
 
     /** @param watches the open watches of the node, which also say whether it stops */
-    public static List<Route> all(
-            HttpConfig config, NodeServices node, WatcherRegistry watches, Meters meters, AccessControl access) {
+    public Routes(HttpConfig config, NodeServices node, WatcherRegistry watches, Meters meters, AccessControl access) {
         Replica replica = node.replica();
         StatusBoard board = node.board();
         GossipServices gossip = node.gossip();
         LongSupplier nanos = node.environment().nanos();
         PeerHttp peers = new PeerHttp(config.tls());
         BooleanSupplier stopping = watches::isStopping;
-        LockResource locks = new LockResource(replica, new LockWait(replica, nanos, stopping));
+        LockResource locks = new LockResource(nanos, stopping);
         UnaryOperator<Problem> explained = problem ->
                 problem.type() == ProblemType.DISK_FULL ? DiskReport.explained(problem, node.facts()) : problem;
         MemberStates members = new MemberStates(config.node(), replica, node.facts(), board);
@@ -126,51 +120,50 @@ public final class Routes {
                 config.node(),
                 new ConfigNotifier(gossip.channels()));
         ConfigChanges configChanges = new ConfigChanges(configProposer, nanos);
-        var memberResource = new MemberResource(replica, node.facts(), members, board, nanos);
-        var scrub = new ScrubResource(replica, node.checkpoints());
+        var memberResource = new MemberResource(node.facts(), members, board, nanos);
+        var scrub = new ScrubResource(node.checkpoints());
         var load = new LoadResource(config.node(), meters, node.facts());
         List<Route> ofThisNode = Stream.of(memberResource, scrub, load)
                 .flatMap(resource -> resource.routes().stream())
                 .toList();
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
-        var digestReads = new DigestReads(replica, longPoll, clients);
-        var applicationReads = new ApplicationReads(digestReads, config.sealingKeys());
-        List<Resource> resources = List.of(
-                new KeyResource(replica, longPoll),
-                new KeyListResource(replica, new RangeDelete(replica)),
-                new TransactionResource(replica),
-                new QuotaResource(replica),
-                new BulkResource(replica, config.node(), explained),
-                new ExportResource(replica),
-                new BackupResource(config.cluster(), replica, node.checkpoints(), node.environment()),
-                new HistoryResource(replica),
-                new CompactResource(replica),
-                new RestoreResource(replica, nanos),
-                new ProofResource(replica),
+        var digestReads = new DigestReads(longPoll, clients);
+        applicationReads = new ApplicationReads(digestReads, config.sealingKeys());
+        resources = List.of(
+                new KeyResource(longPoll),
+                new KeyListResource(new RangeDelete()),
+                new TransactionResource(),
+                new QuotaResource(),
+                new BulkResource(config.node(), explained),
+                new ExportResource(),
+                new BackupResource(config.cluster(), node.checkpoints(), node.environment()),
+                new HistoryResource(),
+                new CompactResource(),
+                new RestoreResource(nanos),
+                new ProofResource(),
                 scrub,
                 load,
                 new LedgerResource(watching),
                 new WatchResource(watching, config.node(), clients),
-                new WatchesResource(replica, watches),
-                new LeaseResource(replica),
+                new WatchesResource(watches),
+                new LeaseResource(),
                 locks,
-                new LockListResource(replica),
-                new ElectionResource(replica, locks, watches, node.environment()),
-                new GuardResource(replica),
-                new ProcessBatch(replica, node.processes(), processWait, config.node(), explained),
+                new LockListResource(),
+                new ElectionResource(locks, watches, node.environment()),
+                new GuardResource(),
+                new ProcessBatch(node.processes(), processWait, config.node(), explained),
                 new ProcessLogs(
-                        replica,
                         node.processes(),
                         config.node(),
                         peers,
                         nanos,
                         stopping,
                         node.internal().secret()),
-                new ProcessResource(replica, node.processes(), processWait),
-                new AccessResource(replica, access),
-                new TokenResource(replica, config.cluster(), node.environment()),
+                new ProcessResource(node.processes(), processWait),
+                new AccessResource(access),
+                new TokenResource(config.cluster(), node.environment()),
                 new TicketResource(access),
-                new HookResource(replica, config.hookHosts()),
+                new HookResource(config.hookHosts()),
                 // Before the members: :drain stands behind a member's name.
                 new OtherNodeResource(
                         replica,
@@ -178,53 +171,44 @@ public final class Routes {
                         ofThisNode,
                         peers,
                         node.internal().secret()),
-                new VoterResource(replica, node.facts()),
+                new VoterResource(node.facts()),
                 memberResource,
-                new LeaderResource(replica, board),
+                new LeaderResource(board),
                 new EventsResource(board.events(), stopping, nanos),
                 new QueueResource(board.events(), node.environment()),
-                new MetricsResource(meters),
-                new SystemResource(replica, members, board),
+                new MetricsResource(meters, config.admission().opensMetrics()),
+                new SystemResource(members, board),
                 new ConfigResource(replica, configChanges, longPoll, clients),
-                new ConfigReleaseResource(replica, configChanges),
-                new ConfigListResource(replica, digestReads),
-                new ConfigAppListResource(replica),
+                new ConfigReleaseResource(configChanges),
+                new ConfigListResource(digestReads),
+                new ConfigAppListResource(),
                 new ConfigAppResource(applicationReads),
-                new SpringResource(applicationReads),
-                new ConfigSealResource(
-                        replica, config.sealingKeys(), node.environment().secrets()),
-                new ConfigHistoryResource(replica),
-                new ConfigProposalResource(replica),
-                new ConfigRolloutResource(replica, configChanges),
-                new ConfigAckResource(replica),
-                new ConfigSchemaResource(replica, configChecker, nanos),
+                new ConfigSealResource(config.sealingKeys(), node.environment().secrets()),
+                new ConfigHistoryResource(),
+                new ConfigProposalResource(),
+                new ConfigRolloutResource(configChanges),
+                new ConfigAckResource(),
+                new ConfigSchemaResource(configChecker, nanos),
                 new InternalResource(node.internal()),
                 new SnapshotResource(node.internal()),
                 new LinkResource(node.internal(), gossip.mesh(), access::presumeEnforced),
-                new GroupResource(gossip.groups(), replica, nanos, stopping),
+                new GroupResource(gossip.groups(), nanos, stopping),
                 new ChannelResource(gossip.channels(), nanos, stopping),
                 new ChatResource(new ChatService(gossip.chat(), gossip.groups(), nanos, stopping)),
                 new ChatPage(),
                 new ConsoleResource(),
-                new GatewayResource(etcd(config, node, watches, access)),
-                new StatusResource(config, replica, node.facts(), stopping, board));
-        List<Route> routes = new ArrayList<>();
-        resources.forEach(resource -> routes.addAll(resource.routes()));
-        routes.addAll(new OpenApiResource(config.version(), List.copyOf(routes)).routes());
-        return List.copyOf(routes);
+                new StatusResource(config, node.facts(), stopping, board));
     }
 
-    /** The calls of the etcd API, in whatever form they come. */
-    public static EtcdApi etcd(HttpConfig config, NodeServices node, WatcherRegistry watches, AccessControl access) {
-        return new EtcdApi(new EtcdNode(
-                config.node(),
-                config.cluster(),
-                node.replica(),
-                node.facts(),
-                node.environment(),
-                watches,
-                node.checkpoints().scratch(),
-                config.limits(),
-                access));
+    @Override
+    public List<Route> routes() {
+        return resources.stream()
+                .flatMap(resource -> resource.routes().stream())
+                .toList();
+    }
+
+    /** Reads the configuration of applications, for other protocols that serve it too. */
+    public ApplicationReads applications() {
+        return applicationReads;
     }
 }

@@ -15,7 +15,7 @@ public interface AuditLog {
         }
 
         @Override
-        public boolean covers(String route, boolean writes) {
+        public boolean covers(AuditClass subject, boolean writes) {
             return false;
         }
 
@@ -47,7 +47,7 @@ public interface AuditLog {
     boolean isAlwaysOn();
 
     /** As {@link AuditLevel#covers}. */
-    boolean covers(String route, boolean writes);
+    boolean covers(AuditClass subject, boolean writes);
 
     /** Whether a request that is to be written down may be carried out. */
     boolean hasRoom();

@@ -5,12 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -72,9 +70,6 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     private final boolean alwaysOn;
     private final WhenFull whenFull;
 
-    /** By route, of which there are only so many, so that not every write takes its route apart. */
-    private final Map<String, Boolean> coversWrites = new ConcurrentHashMap<>();
-
     private final AuditFiles files;
     private final LongSupplier epochMillis;
     private final BlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
@@ -125,10 +120,8 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     }
 
     @Override
-    public boolean covers(String route, boolean writes) {
-        return writes
-                ? coversWrites.computeIfAbsent(route, asked -> level.covers(asked, true))
-                : level.covers(route, false);
+    public boolean covers(AuditClass subject, boolean writes) {
+        return level.covers(subject, writes);
     }
 
     @Override

@@ -67,7 +67,7 @@ final class AuthCalls {
                         AuthUserAddRequest.getDefaultInstance(),
                         AuthEntries.toManage(AuthUserAddRequest::getName),
                         this::addUser),
-                AuthEntries.call("user/get", "UserGet", named, CallNeeds.toRead(AuthCalls::toSeeUser), this::user),
+                AuthEntries.call("user/get", "UserGet", named, CallNeeds.toReadAs(AuthCalls::toSeeUser), this::user),
                 AuthEntries.call("user/list", "UserList", nothing, CallNeeds.toRead(AuthEntries.READ_ALL), this::users),
                 AuthEntries.call(
                         "user/delete",
@@ -99,7 +99,7 @@ final class AuthCalls {
     // -- whether rights are enforced --------------------------------------------------------------------------------
 
     private AuthStatusResponse status(Empty request, CallScope scope) {
-        try (StateView view = store.open(true, scope.timeout())) {
+        try (StateView view = store.open(true, scope)) {
             Access.State state = Access.state(view);
             return AuthStatusResponse.newBuilder()
                     .setHeader(headers.at(view.position().revision()))
@@ -110,7 +110,7 @@ final class AuthCalls {
     }
 
     private HeaderResponse enable(Empty request, CallScope scope) {
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             Access.User root = Access.user(view, Access.ROOT, view.position().revision())
                     .orElseThrow(() -> AuthEntries.refused("root user does not exist"));
             if (!root.roles().contains(Access.ROOT)) {
@@ -125,11 +125,11 @@ final class AuthCalls {
     }
 
     private AuthenticateResponse authenticate(AuthenticateRequest request, CallScope scope) {
-        try (StateView view = store.open(true, scope.timeout())) {
+        try (StateView view = store.open(true, scope)) {
             if (Access.state(view).mode() != Mode.ENFORCE) {
                 throw AuthEntries.refused("authentication is not enabled");
             }
-            String token = access.logIn(request.getName(), request.getPassword())
+            String token = access.logIn(scope.caller(), request.getName(), request.getPassword())
                     .orElseThrow(() -> EtcdFailure.invalid("authentication failed, invalid user ID or password"));
             return AuthenticateResponse.newBuilder()
                     .setHeader(headers.at(view.position().revision()))
@@ -141,7 +141,7 @@ final class AuthCalls {
     // -- users ------------------------------------------------------------------------------------------------------
 
     private Access.User user(String name, CallScope scope) {
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             return Access.user(view, name, view.position().revision())
                     .orElseThrow(() -> AuthEntries.refused("user name not found"));
         }
@@ -149,7 +149,7 @@ final class AuthCalls {
 
     private HeaderResponse addUser(AuthUserAddRequest request, CallScope scope) {
         AuthEntries.requireName(request.getName());
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             if (Access.user(view, request.getName(), view.position().revision()).isPresent()) {
                 throw AuthEntries.refused("user name already exists");
             }
@@ -179,8 +179,8 @@ final class AuthCalls {
     }
 
     /** Everybody may look at themselves. */
-    private static List<Need> toSeeUser(AuthUserPasswordRequest request) {
-        return Caller.current().user().equals(request.getName()) ? List.of() : List.of(AuthEntries.READ_ALL);
+    private static List<Need> toSeeUser(Caller caller, AuthUserPasswordRequest request) {
+        return caller.user().equals(request.getName()) ? List.of() : List.of(AuthEntries.READ_ALL);
     }
 
     private AuthUserGetResponse user(AuthUserPasswordRequest request, CallScope scope) {

@@ -57,17 +57,17 @@ record AuthEntries(StateAccess store, Headers headers) {
     }
 
     HeaderResponse submit(Command command, CallScope scope) {
-        return headers.only(store.submit(command, scope.timeout()).revision());
+        return headers.only(store.submit(command, scope).revision());
     }
 
     ResponseHeader header(CallScope scope) {
-        try (StateView view = store.open(true, scope.timeout())) {
+        try (StateView view = store.open(true, scope)) {
             return headers.at(view.position().revision());
         }
     }
 
     List<String> names(Family family, CallScope scope) {
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             return Access.all(view, family, view.position().revision()).stream()
                     .map(Access.Entry::name)
                     .toList();

@@ -6,6 +6,7 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -14,7 +15,7 @@ import java.util.function.Function;
  *
  * @param changes whether the call may change something, by which the audit log chooses what it keeps
  */
-record CallNeeds<Q extends Message>(Callers callers, boolean changes, Function<Q, List<Need>> of) {
+record CallNeeds<Q extends Message>(Callers callers, boolean changes, BiFunction<Caller, Q, List<Need>> of) {
     /** Nobody has it who has not said who asks, while rights are enforced. */
     private static final Need ANYTHING = new Need.Somewhere(Verb.READ, AccessKind.KEY);
 
@@ -28,15 +29,20 @@ record CallNeeds<Q extends Message>(Callers callers, boolean changes, Function<Q
 
     /** Of the call by which a client says who it is. */
     static <Q extends Message> CallNeeds<Q> login() {
-        return new CallNeeds<>(Callers.ALL, true, request -> List.of());
+        return new CallNeeds<>(Callers.ALL, true, (caller, request) -> List.of());
     }
 
     /** Of what clients ask before they say who they are, and etcd tells them. */
     static <Q extends Message> CallNeeds<Q> open() {
-        return new CallNeeds<>(Callers.NOT_MISTAKEN, false, request -> List.of());
+        return new CallNeeds<>(Callers.NOT_MISTAKEN, false, (caller, request) -> List.of());
     }
 
     static <Q extends Message> CallNeeds<Q> toRead(Function<Q, List<Need>> of) {
+        return toReadAs((caller, request) -> of.apply(request));
+    }
+
+    /** For a read whose permissions depend on who the caller is. */
+    static <Q extends Message> CallNeeds<Q> toReadAs(BiFunction<Caller, Q, List<Need>> of) {
         return new CallNeeds<>(Callers.USERS, false, of);
     }
 
@@ -45,7 +51,7 @@ record CallNeeds<Q extends Message>(Callers callers, boolean changes, Function<Q
     }
 
     static <Q extends Message> CallNeeds<Q> toChange(Function<Q, List<Need>> of) {
-        return new CallNeeds<>(Callers.USERS, true, of);
+        return new CallNeeds<>(Callers.USERS, true, (caller, request) -> of.apply(request));
     }
 
     static <Q extends Message> CallNeeds<Q> toChange(Need need) {
@@ -65,11 +71,11 @@ record CallNeeds<Q extends Message>(Callers callers, boolean changes, Function<Q
     /**
      * Refuses those who may not make the call whatever it asks for, and tells the audit log of it.
      *
-     * @throws EtcdFailure or a problem when the caller of this thread may not
+     * @throws EtcdFailure or a problem when the caller may not
      */
-    void admit(String rpc) {
-        Caller caller = Caller.current();
-        caller.trail().serve("/" + rpc, changes);
+    void admit(Caller caller, String rpc) {
+
+        caller.trail().serve("/" + rpc, EtcdCall.auditClass(rpc), changes);
         if (callers != Callers.ALL && caller.isMistaken()) {
             throw EtcdFailure.wrongToken();
         }
@@ -79,11 +85,11 @@ record CallNeeds<Q extends Message>(Callers callers, boolean changes, Function<Q
         }
     }
 
-    /** @throws dev.parley.http.message.Problem when the caller of this thread lacks a right to the request */
-    void require(Q request) {
-        Caller caller = Caller.current();
+    /** @throws dev.parley.http.message.Problem when the caller lacks a right to the request */
+    void require(Caller caller, Q request) {
+
         if (caller != Caller.ANYBODY) {
-            of.apply(request).forEach(caller::require);
+            of.apply(caller, request).forEach(caller::require);
         }
     }
 }

@@ -36,7 +36,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
     // -- members --------------------------------------------------------------------------------------------------
 
     MembersResponse members(MemberListRequest request, CallScope scope) {
-        try (StateView view = store.open(!request.getLinearizable(), scope.timeout())) {
+        try (StateView view = store.open(!request.getLinearizable(), scope)) {
             return members(view);
         }
     }
@@ -57,7 +57,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
         if (node.facts().alive().contains(name)) {
             throw EtcdFailure.of(Code.FAILED_PRECONDITION, "member " + name + " is alive; stop it first");
         }
-        store.submit(new MemberCommand.RemoveMember(name), scope.timeout());
+        store.submit(new MemberCommand.RemoveMember(name), scope);
         return members(MemberListRequest.getDefaultInstance(), scope);
     }
 
@@ -68,7 +68,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
     }
 
     private String nameOf(long id, CallScope scope) {
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             return Members.all(view).stream()
                     .map(Members.Member::node)
                     .filter(name -> Headers.idOf(name) == id)
@@ -79,7 +79,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
 
     /** Whoever leads writes nothing that others cannot, so there is no reason to choose. */
     HeaderResponse moveLeader(MoveLeaderRequest request, CallScope scope) {
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             boolean known =
                     Members.all(view).stream().anyMatch(member -> Headers.idOf(member.node()) == request.getTargetID());
             throw known
@@ -92,7 +92,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
 
     StatusResponse status(Empty request, CallScope scope) {
         Replica.Status status = node.replica().status();
-        try (StateView view = store.open(true, scope.timeout())) {
+        try (StateView view = store.open(true, scope)) {
             long applied = view.position().applied().value();
             long bytes = Math.max(1, node.facts().tableBytes());
             long leader = status.ready()
@@ -161,7 +161,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
 
     /** A checksum of the digest by which the nodes compare themselves. It is another one than that of an etcd with the same keys. */
     HashResponse hashKeys(HashKVRequest request, CallScope scope) {
-        try (StateView view = store.open(true, scope.timeout())) {
+        try (StateView view = store.open(true, scope)) {
             long newest = view.position().revision();
             long revision = request.getRevision() > 0 ? request.getRevision() : newest;
             RevisionTree tree = new RevisionTree(view);

@@ -1,6 +1,7 @@
 package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.etcd.message.Empty;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -42,8 +43,8 @@ public final class EtcdCall {
     static <Q extends Message> EtcdCall single(
             String path, String rpc, Q type, CallNeeds<Q> needs, BiFunction<Q, CallScope, ? extends Message> answer) {
         return new EtcdCall(path, rpc, type, new Serving.Single((sent, scope) -> {
-            needs.admit(rpc);
-            needs.require((Q) sent);
+            needs.admit(scope.caller(), rpc);
+            needs.require(scope.caller(), (Q) sent);
             return answer.apply((Q) sent, scope);
         }));
     }
@@ -52,9 +53,9 @@ public final class EtcdCall {
     static <Q extends Message> EtcdCall answers(
             String path, String rpc, Q type, CallNeeds<Q> needs, BiConsumer<Q, EtcdExchange> serve) {
         Function<EtcdExchange, Runnable> admit = exchange -> {
-            needs.admit(rpc);
+            needs.admit(exchange.scope().caller(), rpc);
             Q sent = exchange.next(type).orElse(type);
-            needs.require(sent);
+            needs.require(exchange.scope().caller(), sent);
             return () -> serve.accept(sent, exchange);
         };
         return new EtcdCall(path, rpc, type, new Serving.Stream(admit, false));
@@ -73,8 +74,8 @@ public final class EtcdCall {
             boolean lasting,
             Consumer<EtcdExchange> serve) {
         Function<EtcdExchange, Runnable> admit = exchange -> {
-            needs.admit(rpc);
-            needs.require(Empty.getDefaultInstance());
+            needs.admit(exchange.scope().caller(), rpc);
+            needs.require(exchange.scope().caller(), Empty.getDefaultInstance());
             return () -> serve.accept(exchange);
         };
         return new EtcdCall(path, rpc, type, new Serving.Stream(admit, lasting));
@@ -85,6 +86,19 @@ public final class EtcdCall {
         return single(path, rpc, Empty.getDefaultInstance(), needs, (request, scope) -> {
             throw why;
         });
+    }
+
+    /** The audit class of a call, which is that of its service. */
+    public static AuditClass auditClass(String rpc) {
+        return switch (rpc.substring(0, Math.max(0, rpc.indexOf('/')))) {
+            case "etcdserverpb.KV",
+                    "etcdserverpb.Lease",
+                    "etcdserverpb.Watch",
+                    "v3lockpb.Lock",
+                    "v3electionpb.Election" -> AuditClass.DATA;
+            case "etcdserverpb.Auth" -> AuditClass.ACCESS;
+            default -> AuditClass.CONTROL;
+        };
     }
 
     /** Below {@code /v3/}. */

@@ -39,7 +39,7 @@ final class EtcdCalls {
     private EtcdCalls() {}
 
     static List<EtcdCall> of(EtcdNode node) {
-        StateAccess store = new StateAccess(node.replica(), node.limits());
+        StateAccess store = new StateAccess(node.replica(), node.limits(), node.access());
         Headers headers = new Headers(node);
         List<EtcdCall> all = new ArrayList<>();
         all.addAll(keys(new KeyCalls(store, headers)));

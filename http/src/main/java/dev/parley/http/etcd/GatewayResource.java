@@ -2,8 +2,11 @@ package dev.parley.http.etcd;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.Protocol;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonObject;
@@ -16,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The JSON form of the etcd API, and the two paths by which its clients find out whom they talk to. */
-public final class GatewayResource implements Resource {
+public final class GatewayResource implements Protocol {
     /** Larger messages are refused by etcd's transport, before it looks at them. */
     private static final int MESSAGE_BYTES_MAX = 2 << 20;
 
@@ -29,18 +32,34 @@ public final class GatewayResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v3/watch", false)
+                Route.ofCalls("/v3/watch", GatewayResource::auditClass)
+                        .undescribed()
                         .on("POST", (request, rest) -> call(request, "watch"))
                         .on("GET", this::socket),
-                Route.of("/v3/<path>", false).on("POST", this::call),
-                Route.of("/v3beta/<path>", false).on("POST", this::call),
-                Route.of("/v3alpha/<path>", false).on("POST", this::call),
-                Route.of("/version", false).on("GET", this::version),
-                Route.of("/health", false).on("GET", this::health));
+                Route.ofCalls("/v3/<path>", GatewayResource::auditClass)
+                        .undescribed()
+                        .on("POST", this::call),
+                Route.ofCalls("/v3beta/<path>", GatewayResource::auditClass)
+                        .undescribed()
+                        .on("POST", this::call),
+                Route.ofCalls("/v3alpha/<path>", GatewayResource::auditClass)
+                        .undescribed()
+                        .on("POST", this::call),
+                Route.local("/version", RouteRights.PUBLIC, AuditClass.NONE)
+                        .undescribed()
+                        .on("GET", this::version),
+                Route.local("/health", RouteRights.PUBLIC, AuditClass.NONE)
+                        .undescribed()
+                        .on("GET", this::health));
+    }
+
+    /** Applies until the call is known, which then reports its own class. */
+    private static AuditClass auditClass(Request request) {
+        return request.path().contains("/auth/") ? AuditClass.ACCESS : AuditClass.DATA;
     }
 
     /** Browsers cannot send a body and read its answer at the same time. */
-    private Answer socket(Request request, String rest) {
+    private Answer socket(ApiRequest request, String rest) {
         EtcdCall watch = api.byPath("watch").orElseThrow();
         if (!(watch.serving() instanceof EtcdCall.Serving.Stream stream)) {
             throw new IllegalStateException("a watch is a stream");
@@ -48,27 +67,32 @@ public final class GatewayResource implements Resource {
         return Answer.socket(
                 request,
                 new GatewaySocket(
-                        stream, watch.request(), request.heap(), api.node().watches()));
+                        request.caller(),
+                        stream,
+                        watch.request(),
+                        request.heap(),
+                        api.node().watches()));
     }
 
-    private Answer version(Request request, String rest) {
+    private Answer version(ApiRequest request, String rest) {
         JsonWriter json = new JsonWriter(64);
         json.object().name("etcdserver").text(EtcdApi.VERSION);
         json.name("etcdcluster").text(EtcdApi.CLUSTER_VERSION);
         return Answer.json(200, json.end());
     }
 
-    private Answer health(Request request, String rest) {
+    private Answer health(ApiRequest request, String rest) {
         boolean ready = api.node().replica().status().ready();
         JsonWriter json = new JsonWriter(32);
         json.object().name("health").text(Boolean.toString(ready));
         return Answer.json(ready ? 200 : 503, json.end());
     }
 
-    private Answer call(Request request, String path) {
+    private Answer call(ApiRequest request, String path) {
         EtcdCall call = api.byPath(path)
                 .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROUTE, "The etcd API has no call " + path + "."));
         CallScope scope = new CallScope(
+                request.caller(),
                 Optional.empty(),
                 request.heap(),
                 () -> api.node().watches().isStopping() || request.isClientGone(),
@@ -82,7 +106,7 @@ public final class GatewayResource implements Resource {
         }
     }
 
-    private Answer answer(EtcdCall call, Request request, CallScope scope) {
+    private Answer answer(EtcdCall call, ApiRequest request, CallScope scope) {
         Bytes sent = request.body(JsonObject.BODY_BYTES_MAX);
         if (sent.size() > HeapShare.UNCOUNTED_BYTES) {
             request.heap().require(2L * sent.size()); // for the message, and the command that is made of it

@@ -42,12 +42,18 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
     }
 
     /** @param type the default of the client's messages */
-    GatewaySocket(EtcdCall.Serving.Stream serving, Message type, HeapShare.Part heap, WatcherRegistry watches) {
+    GatewaySocket(
+            Caller caller,
+            EtcdCall.Serving.Stream serving,
+            Message type,
+            HeapShare.Part heap,
+            WatcherRegistry watches) {
         this.serving = serving;
         this.type = type;
         this.heap = heap;
         this.watches = watches;
         this.scope = new CallScope(
+                caller,
                 Optional.empty(),
                 heap,
                 () -> watches.isStopping()
@@ -63,8 +69,8 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
     @Override
     public void opened(WebSocketSession opened) {
         session = Optional.of(opened);
-        Caller caller = Caller.current();
-        Thread.ofVirtual().name("parley-etcd-socket").start(() -> caller.run(() -> serve(opened)));
+
+        Thread.ofVirtual().name("parley-etcd-socket").start(() -> serve(opened));
     }
 
     private void serve(WebSocketSession opened) {

@@ -26,7 +26,6 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.EtcdEvaluation;
 import dev.parley.store.view.RangeReader;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -50,7 +49,7 @@ final class KeyCalls {
 
     RangeResponse range(RangeRequest request, CallScope scope) {
         RangeRead read = KeyRequests.read(request);
-        try (StateView view = store.open(request.getSerializable(), scope.timeout())) {
+        try (StateView view = store.open(request.getSerializable(), scope)) {
             long revision = read.revision() == 0 ? view.position().revision() : read.revision();
             OptionalLong known = counts.at(read.range(), revision);
             return switch (RangeReader.read(view, read, new AnswerRoom(scope.heap()), known)) {
@@ -73,7 +72,7 @@ final class KeyCalls {
                         .isPresent()
                 && put.lease().isPresent();
         if (!ordinary) {
-            StateAccess.Done done = store.submit(EtcdTransaction.of(put), scope.timeout());
+            StateAccess.Done done = store.submit(EtcdTransaction.of(put), scope);
             Response.Put response = (Response.Put) only(done);
             return KeyAnswers.put(headers.at(response.revision()), response);
         }
@@ -84,7 +83,7 @@ final class KeyCalls {
                 EtcdTransaction.CONTENT_TYPE,
                 lease == 0 ? new LeaseChoice.None() : new LeaseChoice.Existing(lease),
                 Precondition.NONE);
-        return switch (store.submit(command, scope.timeout()).outcome()) {
+        return switch (store.submit(command, scope).outcome()) {
             case Outcome.Stored stored ->
                 PutResponse.newBuilder()
                         .setHeader(headers.at(stored.revision()))
@@ -101,18 +100,18 @@ final class KeyCalls {
     DeleteRangeResponse deleteRange(DeleteRangeRequest request, CallScope scope) {
         Request.DeleteRange delete = KeyRequests.delete(request);
         if (delete.previous()) {
-            StateAccess.Done done = store.submit(EtcdTransaction.of(delete), scope.timeout());
+            StateAccess.Done done = store.submit(EtcdTransaction.of(delete), scope);
             Response.Deleted deleted = (Response.Deleted) only(done);
             return KeyAnswers.deleted(headers.at(deleted.revision()), deleted);
         }
-        return delete(delete.range(), scope.timeout());
+        return delete(delete.range(), scope);
     }
 
-    private DeleteRangeResponse delete(KeyRange range, Duration timeout) {
+    private DeleteRangeResponse delete(KeyRange range, CallScope scope) {
         Command command = new Command.DeleteRange(range, true);
         long before = 0;
         while (true) {
-            switch (store.submit(command, timeout).outcome()) {
+            switch (store.submit(command, scope).outcome()) {
                 case Outcome.DeletedSome(long revision, long deleted) -> before += deleted;
                 case Outcome.Deleted(long revision, long deleted) -> {
                     if (before > 0) {
@@ -135,12 +134,12 @@ final class KeyCalls {
             store.requireWithinLimits(transaction);
             return read(transaction, KeyRequests.isSerializable(request), scope);
         }
-        StateAccess.Done done = store.submit(transaction, scope.timeout());
+        StateAccess.Done done = store.submit(transaction, scope);
         return KeyAnswers.transaction(headers.at(done.revision()), (EtcdTransactionDone) done.outcome());
     }
 
     private TxnResponse read(EtcdTransaction transaction, boolean stale, CallScope scope) {
-        try (StateView view = store.open(stale, scope.timeout())) {
+        try (StateView view = store.open(stale, scope)) {
             return switch (EtcdEvaluation.read(view, transaction, new AnswerRoom(scope.heap()))) {
                 case EtcdTransactionDone done -> KeyAnswers.transaction(headers.at(done.revision()), done);
                 case Outcome.Refused why -> throw EtcdFailure.of(why);
@@ -152,13 +151,12 @@ final class KeyCalls {
     /** Giving up what is given up already is no error of the store, but one of etcd. */
     HeaderResponse compact(CompactionRequest request, CallScope scope) {
         long revision = request.getRevision();
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             if (revision <= ClusterState.compactionRevision(view)) {
                 throw EtcdFailure.compacted();
             }
         }
-        return headers.only(
-                store.submit(new Command.Compact(revision), scope.timeout()).revision());
+        return headers.only(store.submit(new Command.Compact(revision), scope).revision());
     }
 
     private static void requireSmall(Message request) {

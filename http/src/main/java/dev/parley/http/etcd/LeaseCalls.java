@@ -53,7 +53,7 @@ final class LeaseCalls {
             throw EtcdFailure.etcd(Code.OUT_OF_RANGE, "too large lease TTL");
         }
         Duration ttl = Duration.ofSeconds(Math.max(TTL_SECONDS_MIN, request.getTTL()));
-        StateAccess.Done done = store.submit(new EtcdGrantLease(request.getID(), ttl), scope.timeout());
+        StateAccess.Done done = store.submit(new EtcdGrantLease(request.getID(), ttl), scope);
         return switch (done.outcome()) {
             case Outcome.LeaseGranted granted ->
                 LeaseGrantResponse.newBuilder()
@@ -66,7 +66,7 @@ final class LeaseCalls {
     }
 
     HeaderResponse revoke(LeaseRevokeRequest request, CallScope scope) {
-        return headers.only(store.submit(new LeaseCommand.RevokeLease(request.getID()), scope.timeout())
+        return headers.only(store.submit(new LeaseCommand.RevokeLease(request.getID()), scope)
                 .revision());
     }
 
@@ -78,7 +78,7 @@ final class LeaseCalls {
             long lease = request.get().getID();
             CompletableFuture<Result> result = new CompletableFuture<>();
             Submission submission = Submission.of(new LeaseCommand.KeepLeaseAlive(lease));
-            store.replica().submit(submission, exchange.scope().timeout(), result::complete);
+            store.replica(exchange.scope()).submit(submission, exchange.scope().timeout(), result::complete);
             answers.add(result.thenApply(decided -> kept(lease, decided)));
             request = exchange.next(LeaseKeepAliveRequest.getDefaultInstance());
         }
@@ -104,9 +104,9 @@ final class LeaseCalls {
     LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request, CallScope scope) {
         LeaseTimeToLiveResponse.Builder answer =
                 LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             answer.setHeader(headers.at(view.position().revision()));
-            Caller caller = Caller.current();
+            Caller caller = scope.caller();
             if (!Access.ownsLease(view, caller.user(), request.getID())) {
                 caller.require(READ_SOME_KEY);
             }
@@ -131,13 +131,13 @@ final class LeaseCalls {
     /** The one that ends first comes first. */
     LeaseLeasesResponse leases(Empty request, CallScope scope) {
         List<Lease> leases = new ArrayList<>();
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             Leases.visit(view, leases::add);
             leases.sort(Comparator.comparing(Lease::left).thenComparing(Lease::id));
             LeaseLeasesResponse.Builder answer = LeaseLeasesResponse.newBuilder()
                     .setHeader(headers.at(view.position().revision()));
             leases.stream()
-                    .filter(lease -> Caller.current().seesLease(view, lease.id()))
+                    .filter(lease -> scope.caller().seesLease(view, lease.id()))
                     .forEach(lease -> answer.addLeases(LeaseStatus.newBuilder().setID(lease.id())));
             return answer.build();
         }

@@ -34,8 +34,6 @@ final class LockCalls {
     /** Well within the second in which a stream ends that its user may no longer have. */
     private static final Duration CHECK_CLIENT_EVERY = Duration.ofMillis(500);
 
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
-
     private final StateAccess store;
     private final Headers headers;
     private final LongSupplier nanos;
@@ -76,8 +74,8 @@ final class LockCalls {
     /** Succeeds, too, when there is nothing to unlock. */
     HeaderResponse unlock(UnlockRequest request, CallScope scope) {
         KeyRange key = KeyRange.single(KeyRequests.key(request.getKey()));
-        return headers.only(store.submit(new Command.DeleteRange(key, true), scope.timeout())
-                .revision());
+        return headers.only(
+                store.submit(new Command.DeleteRange(key, true), scope).revision());
     }
 
     // -- elections ------------------------------------------------------------------------------------------------
@@ -132,14 +130,14 @@ final class LockCalls {
     }
 
     private long newestRevision(CallScope scope) {
-        try (StateView view = store.open(true, scope.timeout())) {
+        try (StateView view = store.open(true, scope)) {
             return view.position().revision();
         }
     }
 
     LeaderResponse leader(LeaderRequest request, CallScope scope) {
         KeyRange range = WaitingKeys.below(KeyRequests.bytes(request.getName()));
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             long newest = view.position().revision();
             return WaitingKeys.first(view, range, newest)
                     .map(leader -> leads(newest, leader))
@@ -162,7 +160,7 @@ final class LockCalls {
         long sent = 0;
         WatchCursor cursor;
         Optional<LeaderResponse> next;
-        try (StateView view = store.open(false, exchange.scope().timeout())) {
+        try (StateView view = store.open(false, exchange.scope())) {
             long newest = view.position().revision();
             next = WaitingKeys.first(view, range, newest).map(leader -> leads(newest, leader));
             cursor = new WatchCursor(new Watch(range, Watch.Filter.ALL), newest + 1);
@@ -175,10 +173,10 @@ final class LockCalls {
             // The client has said all it wants to. Asking for more fails when it wants a leader of the cluster and
             // there is none.
             exchange.next(LeaderRequest.getDefaultInstance());
-            next = nextChange(cursor, range);
+            next = nextChange(cursor, range, exchange.scope());
             if (next.isEmpty()) {
                 long seen = cursor.next() - 1;
-                exchange.scope().waits().during(() -> store.replica()
+                exchange.scope().waits().during(() -> store.replica(exchange.scope())
                         .awaitChange(Keyspace.KV, range, seen, CHECK_CLIENT_EVERY));
             }
         }
@@ -186,8 +184,8 @@ final class LockCalls {
     }
 
     /** Who leads after the next change below the name; empty when nobody does, or nothing has changed so far. */
-    private Optional<LeaderResponse> nextChange(WatchCursor cursor, KeyRange range) {
-        try (StateView view = store.open(true, READ_TIMEOUT)) {
+    private Optional<LeaderResponse> nextChange(WatchCursor cursor, KeyRange range, CallScope scope) {
+        try (StateView view = store.open(true, scope)) {
             return switch (cursor.step(view, view.position().revision())) {
                 case Step.Changed changed ->
                     WaitingKeys.first(view, range, changed.revision()).map(leader -> leads(changed.revision(), leader));

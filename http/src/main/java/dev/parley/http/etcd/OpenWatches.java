@@ -37,6 +37,7 @@ final class OpenWatches {
         void wake(OpenWatch watch, Replica.Change change, boolean ended);
     }
 
+    private final Caller caller;
     private final Replica replica;
     private final WatchMessages messages;
     private final LongSupplier nanos;
@@ -52,12 +53,14 @@ final class OpenWatches {
     private long gatheredBytes;
 
     OpenWatches(
+            Caller caller,
             Replica replica,
             WatchMessages messages,
             LongSupplier nanos,
             SharedEvents shared,
             HeapShare.Part heap,
             Waker waker) {
+        this.caller = caller;
         this.replica = replica;
         this.messages = messages;
         this.nanos = nanos;
@@ -69,7 +72,7 @@ final class OpenWatches {
     /** @return the answer to the client */
     WatchResponse open(WatchCreateRequest request) {
         long newest = newestRevision();
-        Caller caller = Caller.current();
+
         Runnable right;
         try {
             right = caller.hold(Need.of(Verb.READ, AccessKind.KEY, OpenWatch.range(request)));

@@ -23,9 +23,8 @@ final class Patience {
         this.beganNanos = nanos.getAsLong();
     }
 
-    /** How long the store may take for one step of the call. */
-    Duration step() {
-        return scope.timeout();
+    CallScope scope() {
+        return scope;
     }
 
     /** @throws EtcdFailure when the call is over */
@@ -39,7 +38,7 @@ final class Patience {
 
     /** Waits for one step of the call. @throws EtcdFailure when it takes too long, or the call is over first */
     <T> T await(CompletableFuture<T> result) {
-        long tries = 1 + step().dividedBy(LOOK_EVERY);
+        long tries = 1 + scope.timeout().dividedBy(LOOK_EVERY);
         while (!isThere(result)) {
             check();
             if (--tries <= 0) {

@@ -71,7 +71,7 @@ final class RoleCalls {
     }
 
     private Optional<Access.Role> find(String name, CallScope scope) {
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             return Access.role(view, name, view.position().revision());
         }
     }
@@ -145,7 +145,7 @@ final class RoleCalls {
             role(name, scope);
         }
         List<Access.Entry> users;
-        try (StateView view = store.open(false, scope.timeout())) {
+        try (StateView view = store.open(false, scope)) {
             users = Access.all(view, Family.USER, view.position().revision());
         }
         for (Access.Entry entry : users) {

@@ -74,7 +74,7 @@ final class SnapshotCalls {
                 exchange.send(SnapshotResponse.getDefaultInstance());
             }
         };
-        try (StateView view = store.open(false, exchange.scope().timeout())) {
+        try (StateView view = store.open(false, exchange.scope())) {
             new SnapshotContent(view, new SnapshotWriter(file), goOn).write(scratch);
         }
     }

@@ -1,5 +1,7 @@
 package dev.parley.http.etcd;
 
+import dev.parley.http.api.access.AccessControl;
+import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.store.command.Command;
@@ -18,37 +20,39 @@ import java.util.concurrent.CompletableFuture;
 final class StateAccess {
     private final Replica replica;
     private final RequestLimits limits;
+    private final AccessControl access;
     private volatile boolean hasRevision;
 
-    StateAccess(Replica replica, RequestLimits limits) {
+    StateAccess(Replica replica, RequestLimits limits, AccessControl access) {
+        this.access = access;
         this.replica = replica;
         this.limits = limits;
     }
 
-    Replica replica() {
-        return replica;
+    /** The replica as the caller of one call may use it. */
+    Replica replica(CallScope scope) {
+        return new CallersReplica(replica, access, scope.caller());
     }
 
     /** @param revision of the state after the command */
     record Done(Outcome.Done outcome, long revision) {}
 
-    Done submit(Command command, Duration timeout) {
+    Done submit(Command command, CallScope scope) {
         requireWithinLimits(command);
-        makeFirstRevision(timeout);
-        return done(replica.submit(Submission.of(command), timeout));
+        makeFirstRevision(scope);
+        return done(replica(scope).submit(Submission.of(command), scope.timeout()));
     }
 
     /**
      * As {@link #submit}, but does not wait for the result.
      *
-     * @param step how long the store may take for what must be there before
      * @param timeout when the result comes at the latest; it is unknown then
      */
-    CompletableFuture<Result> begin(Command command, Duration step, Duration timeout) {
+    CompletableFuture<Result> begin(Command command, CallScope scope, Duration timeout) {
         requireWithinLimits(command);
-        makeFirstRevision(step);
+        makeFirstRevision(scope);
         CompletableFuture<Result> result = new CompletableFuture<>();
-        replica.submit(Submission.of(command), timeout, result::complete);
+        replica(scope).submit(Submission.of(command), timeout, result::complete);
         return result;
     }
 
@@ -71,9 +75,10 @@ final class StateAccess {
     }
 
     /** The newest state. The caller closes it. @param stale whether that of this node will do */
-    StateView open(boolean stale, Duration timeout) {
-        makeFirstRevision(timeout);
-        Reading reading = stale ? replica.readStale(0, timeout) : replica.readLinearizable(0, timeout);
+    StateView open(boolean stale, CallScope scope) {
+        makeFirstRevision(scope);
+        Replica callers = replica(scope);
+        Reading reading = stale ? callers.readStale(0, scope.timeout()) : callers.readLinearizable(0, scope.timeout());
         return switch (reading) {
             case Reading.Ready ready -> ready.view();
             case Reading.Unavailable(Replica.Refusal why) -> throw EtcdFailure.of(why);
@@ -81,10 +86,11 @@ final class StateAccess {
     }
 
     /** To clients of etcd, revision 0 is none. Where it cannot be avoided yet, the next call tries again. */
-    void makeFirstRevision(Duration timeout) {
+    void makeFirstRevision(CallScope scope) {
         if (!hasRevision) {
             hasRevision = newestRevision() > 0
-                    || replica.submit(Submission.of(new EtcdFirstRevision()), timeout) instanceof Result.Decided;
+                    || replica(scope).submit(Submission.of(new EtcdFirstRevision()), scope.timeout())
+                            instanceof Result.Decided;
         }
     }
 

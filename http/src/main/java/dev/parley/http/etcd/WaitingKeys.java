@@ -1,6 +1,5 @@
 package dev.parley.http.etcd;
 
-import dev.parley.http.api.resource.Caller;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.store.command.Command.Comparison.Relation;
 import dev.parley.store.command.EtcdGrantLease;
@@ -82,22 +81,22 @@ final class WaitingKeys {
      * earlier call that is given up, here or on another node, sees that the key is not its own to delete.
      */
     WaitingKey take(Bytes name, long wantedLease, Bytes value, Patience patience) {
-        long lease = wantedLease == LeaseId.NONE ? grant(patience.step()) : wantedLease;
+        long lease = wantedLease == LeaseId.NONE ? grant(patience.scope()) : wantedLease;
         Key key = KeyRequests.key(joined(name, "/" + Long.toString(lease, 16)));
         var isNew = new OfNumber(KeyRange.single(key), Number.CREATE_REVISION, Relation.EQUAL, 0);
         var put = new Request.Put(key, Optional.of(value), Optional.of(lease), false);
         var read = new Request.Range(RangeRead.of(KeyRange.single(key)));
         var transaction = new EtcdTransaction(List.of(isNew), List.of(put), List.of(read, put));
         // The client may give up first. What became of the key must be known then, too.
-        CompletableFuture<Result> result = store.begin(transaction, patience.step(), LEAVING_MAX);
+        CompletableFuture<Result> result = store.begin(transaction, patience.scope(), LEAVING_MAX);
         try {
             return taken(below(name), key, lease, StateAccess.done(patience.await(result)));
         } catch (EtcdFailure failure) {
-            Caller caller = Caller.current(); // of whom the thread that brings the result knows nothing
+
             result.thenAccept(late -> {
                 if (late instanceof Result.Decided(EtcdTransactionDone done, long revision)) {
                     WaitingKey waiting = taken(below(name), key, lease, new StateAccess.Done(done, revision));
-                    caller.run(() -> inBackground(() -> giveUp(waiting, false)));
+                    inBackground(() -> giveUp(waiting, false, patience.scope()));
                 }
             });
             throw failure;
@@ -112,8 +111,8 @@ final class WaitingKeys {
         return new WaitingKey(queue, key, lease, created, done.revision());
     }
 
-    private long grant(Duration timeout) {
-        return switch (store.submit(new EtcdGrantLease(LeaseId.NONE, UNNAMED_LEASE), timeout)
+    private long grant(CallScope scope) {
+        return switch (store.submit(new EtcdGrantLease(LeaseId.NONE, UNNAMED_LEASE), scope)
                 .outcome()) {
             case Outcome.LeaseGranted granted -> granted.lease();
             case Outcome.Done other -> throw StateAccess.unexpected(other);
@@ -153,7 +152,7 @@ final class WaitingKeys {
                 }
             }
         } catch (RuntimeException failure) {
-            giveUp(waiting, wasBehind);
+            giveUp(waiting, wasBehind, patience.scope());
             throw failure;
         }
     }
@@ -162,7 +161,7 @@ final class WaitingKeys {
     private StateView open(boolean stale, Patience patience) {
         while (true) {
             try {
-                return store.open(stale, patience.step());
+                return store.open(stale, patience.scope());
             } catch (EtcdFailure failure) {
                 if (stale || failure.code() != Code.UNAVAILABLE) {
                     throw failure;
@@ -174,7 +173,8 @@ final class WaitingKeys {
 
     private void awaitChange(Key key, long since, Patience patience) {
         CompletableFuture<Replica.Change> change = new CompletableFuture<>();
-        store.replica().awaitFirstChange(Keyspace.KV, KeyRange.single(key), since, READ_EVERY, change::complete);
+        store.replica(patience.scope())
+                .awaitFirstChange(Keyspace.KV, KeyRange.single(key), since, READ_EVERY, change::complete);
         patience.awaitOthers(change);
     }
 
@@ -189,20 +189,20 @@ final class WaitingKeys {
      *
      * @param wasBehind whether somebody was before this key, so that no earlier call with the same lease has got the lock by it
      */
-    private void giveUp(WaitingKey waiting, boolean wasBehind) {
-        boolean mayBeHeld = !wasBehind && waiting.taken() > waiting.created() && isFirst(waiting);
-        if (!mayBeHeld && !isLeft(waiting)) {
-            inBackground(() -> leaveLater(waiting));
+    private void giveUp(WaitingKey waiting, boolean wasBehind, CallScope scope) {
+        boolean mayBeHeld = !wasBehind && waiting.taken() > waiting.created() && isFirst(waiting, scope);
+        if (!mayBeHeld && !isLeft(waiting, scope)) {
+            inBackground(() -> leaveLater(waiting, scope));
         }
     }
 
     private static void inBackground(Runnable leaving) {
-        Caller caller = Caller.current();
-        Thread.ofVirtual().name("parley-leave-queue").start(() -> caller.run(leaving));
+
+        Thread.ofVirtual().name("parley-leave-queue").start(leaving);
     }
 
-    private boolean isFirst(WaitingKey waiting) {
-        Optional<StateView> newest = store.replica().view();
+    private boolean isFirst(WaitingKey waiting, CallScope scope) {
+        Optional<StateView> newest = store.replica(scope).view();
         if (newest.isEmpty()) {
             return true;
         }
@@ -211,21 +211,21 @@ final class WaitingKeys {
         }
     }
 
-    private void leaveLater(WaitingKey waiting) {
+    private void leaveLater(WaitingKey waiting, CallScope scope) {
         long tries = LEAVING_MAX.dividedBy(LEAVE_AGAIN_AFTER);
         for (long i = 0; i < tries; i++) {
             LockSupport.parkNanos(LEAVE_AGAIN_AFTER.toNanos());
-            if (isLeft(waiting)) {
+            if (isLeft(waiting, scope)) {
                 return;
             }
         }
     }
 
     /** Deletes the key if no newer call has taken it over. @return whether there is nothing more to do */
-    private boolean isLeft(WaitingKey waiting) {
+    private boolean isLeft(WaitingKey waiting, CallScope scope) {
         var isMine = new OfNumber(KeyRange.single(waiting.key()), Number.MOD_REVISION, Relation.EQUAL, waiting.taken());
         var leave = new EtcdTransaction(List.of(isMine), List.of(deletion(waiting.key())), List.of());
-        return switch (store.replica().submit(Submission.of(leave), LEAVE_TIMEOUT)) {
+        return switch (store.replica(scope).submit(Submission.of(leave), LEAVE_TIMEOUT)) {
             case Result.Decided decided -> true;
             case Result.NotApplied(Refusal why) -> why == Refusal.STOPPING || why == Refusal.BROKEN;
             case Result.Unknown unknown -> false;
@@ -264,8 +264,7 @@ final class WaitingKeys {
     /** Does this if the place is still the one that was taken. @return the revision after it; empty when it is not */
     Optional<Long> whileThere(Key key, long created, Request request, CallScope scope) {
         var isMine = new OfNumber(KeyRange.single(key), Number.CREATE_REVISION, Relation.EQUAL, created);
-        StateAccess.Done done =
-                store.submit(new EtcdTransaction(List.of(isMine), List.of(request), List.of()), scope.timeout());
+        StateAccess.Done done = store.submit(new EtcdTransaction(List.of(isMine), List.of(request), List.of()), scope);
         return ((EtcdTransactionDone) done.outcome()).succeeded() ? Optional.of(done.revision()) : Optional.empty();
     }
 }

@@ -7,9 +7,13 @@ import java.util.Optional;
 record WatchCalls(StateAccess store, Headers headers, EtcdNode node, SharedEvents shared) {
     void watch(EtcdExchange exchange) {
         try (WatchSession session = new WatchSession(
-                store.replica(), headers, exchange, node.environment().nanos(), shared)) {
+                store.replica(exchange.scope()),
+                headers,
+                exchange,
+                node.environment().nanos(),
+                shared)) {
             Optional<WatchRequest> request = exchange.next(WatchRequest.getDefaultInstance());
-            store.makeFirstRevision(exchange.scope().timeout()); // behind which a watch can begin
+            store.makeFirstRevision(exchange.scope()); // behind which a watch can begin
             while (request.isPresent()) {
                 session.take(request.get());
                 request = exchange.next(WatchRequest.getDefaultInstance());

@@ -41,6 +41,7 @@ final class WatchSession implements AutoCloseable {
     WatchSession(Replica replica, Headers headers, EtcdExchange exchange, LongSupplier nanos, SharedEvents shared) {
         this.exchange = exchange;
         this.watches = new OpenWatches(
+                exchange.scope().caller(),
                 replica,
                 new WatchMessages(headers),
                 nanos,

@@ -12,10 +12,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One request, as it was sent. Used by the thread that serves it. */
-public final class Request {
+public class Request {
     /** The type that curl gives to the body of {@code -d} when its user names none. */
     public static final String CURLS_DEFAULT = "application/x-www-form-urlencoded";
 
@@ -176,6 +177,14 @@ public final class Request {
         return Params.parse(query(), known);
     }
 
+    /** As {@link #params(Collection)}, but the {@code ignored} parameters may also appear, any number of times. */
+    public Params params(Collection<String> known, Collection<String> ignored) {
+        String relevant = Stream.of(query().split("&"))
+                .filter(piece -> !ignored.contains(piece.split("=", 2)[0]))
+                .collect(Collectors.joining("&"));
+        return Params.parse(relevant, known);
+    }
+
     /** These parameters, for who does not know which others there may be. */
     public Params someParams(Collection<String> wanted) {
         return Params.parseSome(query(), wanted);
@@ -204,6 +213,12 @@ public final class Request {
             lines.add(head.headers().get(at + 1));
         }
         return lines;
+    }
+
+    /** The first line of a header, whether or not others follow. */
+    public Optional<String> firstHeader(String name) {
+        int at = indexOf(name, 0);
+        return at < 0 ? Optional.empty() : Optional.of(head.headers().get(at + 1));
     }
 
     public boolean hasHeader(String name) {

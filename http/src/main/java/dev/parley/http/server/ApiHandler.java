@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.message.BodyFailure;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
@@ -72,7 +73,7 @@ final class ApiHandler extends Handler.Abstract {
         sent.addIdleTimeoutListener(timeout -> false); // a request may wait for longer than a connection may be idle
         HeapShare.Part part = heap.part();
         JettyClient client = new JettyClient(sent);
-        Request request = requestOf(sent, client, part);
+        ApiRequest request = requestOf(sent, client, part);
         var exchange = api.begin(request, writer.to(request, sent, response, Callback.from(callback, part::close)));
         if (exchange.isPrompt() && client.readArrived()) {
             exchange.runPromptly(ClientEndPoint.of(sent)
@@ -89,7 +90,7 @@ final class ApiHandler extends Handler.Abstract {
         return Optional.ofNullable(sent.getHttpURI().getPath()).orElse("");
     }
 
-    private Request requestOf(org.eclipse.jetty.server.Request sent, JettyClient client, HeapShare.Part part) {
+    private ApiRequest requestOf(org.eclipse.jetty.server.Request sent, JettyClient client, HeapShare.Part part) {
         HttpURI target = sent.getHttpURI();
         HttpFields fields = sent.getHeaders();
         List<String> headers = new ArrayList<>(2 * fields.size());
@@ -104,7 +105,7 @@ final class ApiHandler extends Handler.Abstract {
                 target.getFragment() != null,
                 headers);
         String id = ids.of(Optional.ofNullable(fields.get(RequestIds.HEADER)));
-        return new Request(head, id, client, limits, part, nanos);
+        return new ApiRequest(head, id, client, limits, part, nanos);
     }
 
     /** The client of one request, as Jetty knows it. Used by the thread that serves the request. */

@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import com.google.protobuf.Message;
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.etcd.CallScope;
 import dev.parley.http.etcd.EtcdExchange;
 import dev.parley.http.etcd.EtcdFailure;
@@ -8,15 +9,18 @@ import dev.parley.http.etcd.EtcdNode;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.WaitTime;
 import java.util.Optional;
+import java.util.function.Function;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 
 /** One call of gRPC. */
 final class GrpcExchange implements EtcdExchange {
     private final GrpcReader reader;
     private final GrpcWriter writer;
-    private final CallScope scope;
+    private final Function<Caller, CallScope> scopeOf;
+    private @Nullable CallScope scope;
     private volatile boolean gone;
 
     /** Is told of the answer. */
@@ -28,23 +32,29 @@ final class GrpcExchange implements EtcdExchange {
     /** @param answered told once, when the first message or the end is sent, of the status that the JSON form would have */
     GrpcExchange(Request request, Response response, HeapShare.Part heap, EtcdNode node, AnswerListener answered) {
         GrpcMetadata metadata = GrpcMetadata.of(request.getHeaders());
-        this.scope = new CallScope(
-                metadata.deadline(),
-                heap,
-                () -> gone || node.watches().isStopping(),
-                new WaitTime(node.environment().nanos()));
+        WaitTime waits = new WaitTime(node.environment().nanos());
+        this.scopeOf = caller -> new CallScope(
+                caller, metadata.deadline(), heap, () -> gone || node.watches().isStopping(), waits);
         this.reader = new GrpcReader(request, heap, node, metadata.needsLeader(), () -> gone);
         this.writer = new GrpcWriter(
                 request,
                 response,
                 node.environment().nanos(),
-                status -> answered.answered(status, scope.waits().nanos()),
+                status -> answered.answered(status, waits.nanos()),
                 () -> gone = true);
         request.addFailureListener(failure -> gone = true);
     }
 
+    /** Must be called before the call is served. Until then the exchange can only be finished with a failure. */
+    void authenticated(Caller caller) {
+        scope = scopeOf.apply(caller);
+    }
+
     @Override
     public CallScope scope() {
+        if (scope == null) {
+            throw new IllegalStateException("the call has not been authenticated");
+        }
         return scope;
     }
 
@@ -55,7 +65,7 @@ final class GrpcExchange implements EtcdExchange {
 
     @Override
     public <M extends Message> Optional<M> next(M type) {
-        return scope.waits().during(() -> reader.next(type)); // a stream may be opened long before it is used
+        return scope().waits().during(() -> reader.next(type)); // a stream may be opened long before it is used
     }
 
     @Override
@@ -66,11 +76,11 @@ final class GrpcExchange implements EtcdExchange {
     @Override
     public void send(Message message) {
         int large = Math.max(0, message.getSerializedSize() - HeapShare.UNCOUNTED_BYTES);
-        scope.heap().require(large);
+        scope().heap().require(large);
         try {
             writer.write(message);
         } finally {
-            scope.heap().release(large);
+            scope().heap().release(large);
         }
     }
 

@@ -69,7 +69,8 @@ final class GrpcHandler extends Handler.Abstract {
         String route = call.map(known -> "/" + known.rpc()).orElse("");
         Trail trail = access.trail(
                 route,
-                route.startsWith("/etcdserverpb.Auth/"),
+                EtcdCall.auditClass(rpcOf(request)),
+                true,
                 () -> new Trail.From(
                         Request.getRemoteAddr(request),
                         request.getMethod(),
@@ -92,7 +93,8 @@ final class GrpcHandler extends Handler.Abstract {
             if (!caller.user().isEmpty()) {
                 client.ifPresent(connection -> connection.belongTo(() -> caller.take(UserLimit.CONNECTIONS)));
             }
-            caller.run(() -> serve(known, exchange, end));
+            exchange.authenticated(caller);
+            serve(known, exchange, end);
         } catch (dev.parley.http.message.Request.ClientGone gone) {
             end.succeeded(); // a failure would be answered with an error, and reported
         } catch (EtcdFailure failure) {
@@ -136,7 +138,8 @@ final class GrpcHandler extends Handler.Abstract {
             }
             case Serving.Stream stream -> {
                 Runnable atEnd = api.node().watches().whenStopping(() -> exchange.end(EtcdFailure.stopped()));
-                Runnable forget = access.whileAllowed(Caller.current(), () -> exchange.end(EtcdFailure.denied()));
+                Runnable forget =
+                        access.whileAllowed(exchange.scope().caller(), () -> exchange.end(EtcdFailure.denied()));
                 try {
                     if (stream.lasting()) {
                         exchange.keepOpen();

@@ -1,10 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.http.api.NodeServices;
-import dev.parley.http.api.Router;
-import dev.parley.http.api.Routes;
 import dev.parley.http.api.access.AccessControl;
-import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.resource.Environment;
@@ -97,8 +94,7 @@ public final class ParleyHttp implements AutoCloseable {
         AccessControl access =
                 AccessControl.follow(node.replica(), node.environment(), config, node.internal(), audit, mark);
         meters.audit(audit);
-        NodeServices forCallers = node.with(new CallersReplica(node.replica(), access));
-        Router router = new Router(Routes.all(config, forCallers, watches, meters, access));
+        Protocols protocols = Protocols.of(config, node, watches, meters, access);
         HostNames hosts = new HostNames(
                 config.hosts().known(),
                 node.replica(),
@@ -109,7 +105,7 @@ public final class ParleyHttp implements AutoCloseable {
         ProblemAnswers problems = new ProblemAnswers(config.node());
         RequestDispatcher api = new RequestDispatcher(
                 access,
-                router,
+                protocols,
                 cors,
                 node.replica(),
                 node.facts(),
@@ -123,8 +119,7 @@ public final class ParleyHttp implements AutoCloseable {
         HeapShare heap = new HeapShare(config.heapBytes());
         ApiHandler handler = new ApiHandler(api, writer, ids, config.limits(), heap, environment.nanos());
         ServerErrors errors = new ServerErrors(problems, writer, ids);
-        GrpcHandler grpc =
-                new GrpcHandler(access, Routes.etcd(config, forCallers, watches, access), hosts, heap, meters);
+        GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), hosts, heap, meters);
         List<Handler> handlers = new ArrayList<>();
         config.tls()
                 .filter(tls -> config.admission().requiresCertificates())

@@ -2,21 +2,26 @@ package dev.parley.http.server;
 
 import dev.parley.http.api.Router;
 import dev.parley.http.api.access.AccessControl;
-import dev.parley.http.api.access.RequestAccess;
+import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.cluster.DiskReport;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.cluster.NodeFacts;
-import dev.parley.http.api.console.ConsoleResource;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.Route.Handling;
+import dev.parley.http.api.resource.RouteRights.Openness;
+import dev.parley.http.api.resource.Trail;
+import dev.parley.http.api.resource.UserLimit;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
+import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.WebSocketHandshake;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
@@ -48,6 +53,7 @@ final class RequestDispatcher {
             answer -> Thread.ofVirtual().name("parley-http-answer").start(answer);
 
     private final AccessControl access;
+    private final Protocols protocols;
     private final Router router;
     private final Cors cors;
     private final Replica replica;
@@ -61,7 +67,7 @@ final class RequestDispatcher {
     /** @param later runs what may wait; {@link #ANSWERING} unless a test wants to wait for it */
     RequestDispatcher(
             AccessControl access,
-            Router router,
+            Protocols protocols,
             Cors cors,
             Replica replica,
             NodeFacts facts,
@@ -73,7 +79,8 @@ final class RequestDispatcher {
         this.meters = meters;
         this.nanos = nanos;
         this.access = access;
-        this.router = router;
+        this.protocols = protocols;
+        this.router = new Router(protocols.routes());
         this.cors = cors;
         this.replica = replica;
         this.facts = facts;
@@ -94,28 +101,28 @@ final class RequestDispatcher {
     }
 
     /** Begins to serve a request; {@link Exchange#run} goes on. */
-    Exchange begin(Request request, Sender sender) {
+    Exchange begin(ApiRequest request, Sender sender) {
         return new Exchange(request, sender);
     }
 
     /** One request until it is answered. */
     final class Exchange implements Runnable {
-        private final Request request;
+        private final ApiRequest request;
         private final Sender sender;
         private final long began = nanos.getAsLong();
         private final Optional<Router.Match> match;
         private Optional<String> origin = Optional.empty();
 
-        /** Empty while it makes no difference who asks. */
-        private Optional<RequestAccess> rights = Optional.empty();
+        /** Remains {@link Trail#NONE} while it makes no difference who the caller is. */
+        private Trail trail = Trail.NONE;
 
         private Executor answering = later;
 
-        private Exchange(Request request, Sender sender) {
+        private Exchange(ApiRequest request, Sender sender) {
             this.request = request;
             this.sender = sender;
-            this.match = router.find(request.path())
-                    .filter(found -> !request.path().equals("/") || ConsoleResource.isWantedBy(request));
+            this.match =
+                    router.find(request.path()).filter(found -> found.route().existsFor(request));
         }
 
         /** Whether {@link #run} returns at once when the whole body is there. */
@@ -139,20 +146,52 @@ final class RequestDispatcher {
         @Override
         public void run() {
             try {
-                rights = access.of(request, match.map(Router.Match::route));
-                origin = cors.check(request);
-                if (opensStream()) {
-                    request.readTicket();
-                }
-                if (rights.isEmpty()) {
-                    serve();
-                } else {
-                    rights.get().identify();
-                    rights.get().run(this::serve);
-                }
+                authenticate();
+                serve();
             } catch (RuntimeException | Error failure) {
                 fail(failure);
             }
+        }
+
+        /** Finds out who the caller is, and attaches the caller to the request. */
+        private void authenticate() {
+            trail = beginTrail();
+            origin = cors.check(request);
+            if (opensStream()) {
+                request.readTicket();
+            }
+            Caller caller = trail == Trail.NONE ? Caller.ANYBODY : identify();
+            if (!caller.user().isEmpty()) {
+                request.belongTo(() -> caller.take(UserLimit.CONNECTIONS));
+            }
+            request.authenticated(caller, new CallersReplica(replica, access, caller));
+        }
+
+        private Trail beginTrail() {
+            return access.trail(
+                    route(),
+                    match.isPresent() ? match.get().route().auditClass(request) : AuditClass.CONTROL,
+                    request.changes(),
+                    () -> new Trail.From(request.address(), request.method(), request.id()));
+        }
+
+        private Caller identify() {
+            Openness openness = match.isPresent() ? match.get().route().rights().openness() : Openness.USERS;
+            return access.identify(request, protocols.credentials(request), openness, trail);
+        }
+
+        /** @throws Problem if the caller lacks a permission, or if the request must be audited and cannot be */
+        private void authorize(Caller caller, Router.Match found) {
+            if (caller == Caller.ANYBODY) {
+                return;
+            }
+            Route route = found.route();
+            if (!request.method().equals("OPTIONS")) { // browsers send preflight requests without credentials
+                String subject = route.takesRest() ? found.rest() : ResourceNames.segments(found.rest())[0];
+                route.rights().needs().of(request, subject).forEach(caller::require);
+            }
+            boolean changes = request.changes() && route.rights().openness() != Openness.PER_CALL;
+            trail.serve(route.template(), route.auditClass(request), changes);
         }
 
         /** Pages cannot send a header with these, so what proves who asks may stand in the address. */
@@ -167,18 +206,12 @@ final class RequestDispatcher {
 
         private void serve() {
             Router.Match found = matched(request, match);
-            if (rights.isPresent()) {
-                rights.get().admit(found.route(), found.rest());
-            }
+            authorize(request.caller(), found);
             switch (handling(request, found)) {
                 case Handling.Waiting(var handler) -> send(() -> handler.answer(request, found.rest()));
                 case Handling.Prompt(var handler) ->
-                    handler.answer(request, found.rest()).thenAcceptAsync(work -> send(onBehalf(work)), answering);
+                    handler.answer(request, found.rest()).thenAcceptAsync(this::send, answering);
             }
-        }
-
-        private Supplier<Answer> onBehalf(Supplier<Answer> work) {
-            return rights.isEmpty() ? work : rights.get().onBehalf(work);
         }
 
         /** Makes the answer, or that to the {@link Problem} which is thrown, and sends it. */
@@ -199,11 +232,13 @@ final class RequestDispatcher {
                 return answer;
             }
             try {
-                if (rights.isEmpty()) { // nobody had to say who asks when the request came
-                    rights = access.of(request, match.map(Router.Match::route));
-                    rights.ifPresent(RequestAccess::identify);
-                    match.ifPresent(found -> rights.ifPresent(asked -> asked.admit(found.route(), found.rest())));
-                } else if (!rights.get().caller().isStillAllowed()) {
+                if (request.caller() == Caller.ANYBODY) { // enforcement began after the request arrived
+                    trail = beginTrail();
+                    authorize(identify(), match.orElseThrow());
+                    if (!answer.isWhole()) { // a stream would go on without checks
+                        throw Outcomes.refusal(Replica.Refusal.ENFORCEMENT_BEGAN);
+                    }
+                } else if (!request.caller().isStillAllowed()) {
                     throw Outcomes.refusal(Replica.Refusal.NO_RIGHT);
                 }
                 return answer;
@@ -225,7 +260,7 @@ final class RequestDispatcher {
             switch (failure) {
                 case Problem problem -> complete(refused(request, problem));
                 case Request.ClientGone gone -> {
-                    rights.ifPresent(asked -> asked.answered(CLIENT_GONE));
+                    trail.answered(CLIENT_GONE);
                     sender.abort(gone);
                 }
                 case DamagedTables damage ->
@@ -241,7 +276,7 @@ final class RequestDispatcher {
             if (match.isPresent() && match.get().route().agreed() && !made.isRevisionKnown()) {
                 made.revision(revision());
             }
-            boolean isSafe = rights.isEmpty() || rights.get().answered(made) || made.status() >= 400;
+            boolean isSafe = trail.answered(made) || made.status() >= 400;
             Answer answer = isSafe ? made : notWrittenDown(request, made);
             long waited = request.waits().nanos();
             meters.answered(method(request), route(), answer.status(), nanos.getAsLong() - began - waited);
@@ -251,8 +286,7 @@ final class RequestDispatcher {
 
         /** Also whoever came while nothing was enforced has to come again when that begins. */
         private Answer whileAllowed(Answer answer) {
-            Caller caller = rights.map(RequestAccess::caller).orElse(Caller.ANYBODY);
-            return access.guard(caller, answer, () -> sender.abort(RIGHT_WITHDRAWN));
+            return access.guard(request.caller(), answer, () -> sender.abort(RIGHT_WITHDRAWN));
         }
     }
 

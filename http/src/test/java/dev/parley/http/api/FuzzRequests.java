@@ -1,5 +1,6 @@
 package dev.parley.http.api;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;
@@ -426,7 +427,7 @@ final class FuzzRequests {
     }
 
     /** A request as the server hands it to a route, with up to 32 KiB of query and headers as it does. */
-    static Request parsed(SplittableRandom random, String template, String method, LongSupplier nanos) {
+    static ApiRequest parsed(SplittableRandom random, String template, String method, LongSupplier nanos) {
         StringBuilder path = new StringBuilder();
         for (String literal : template.split("<[a-z]+>", -1)) {
             path.append(path.isEmpty() ? "" : pick(random, PIECES)).append(literal);
@@ -447,7 +448,7 @@ final class FuzzRequests {
             }
         }
         var head = new Request.Head(method, path.toString(), String.join("&", query), false, headers);
-        return new Request(head, "r", new Sent(body), RequestLimits.AGREED, HeapShare.UNBOUNDED, nanos);
+        return new ApiRequest(head, "r", new Sent(body), RequestLimits.AGREED, HeapShare.UNBOUNDED, nanos);
     }
 
     private static String body(SplittableRandom random) {

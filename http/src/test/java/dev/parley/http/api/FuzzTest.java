@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Request;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
@@ -126,13 +126,13 @@ class FuzzTest {
         List<Route> routes = TestServer.routes().stream()
                 .filter(route -> ELSEWHERE.stream().noneMatch(route.template()::startsWith))
                 .toList();
-        Function<Request, Answer> api = TestServer.api(replica, nanos);
+        Function<ApiRequest, Answer> api = TestServer.api(replica, nanos);
         Map<String, String> faults = new TreeMap<>();
         for (int i = 0; i < CALLS; i++) {
             Route route = FuzzRequests.pick(random, routes);
             String method =
                     FuzzRequests.pick(random, List.copyOf(route.handlers().keySet()));
-            Request request = FuzzRequests.parsed(random, route.template(), method, nanos);
+            ApiRequest request = FuzzRequests.parsed(random, route.template(), method, nanos);
             String target = request.path() + "?" + request.query();
             long before = THREADS.getCurrentThreadAllocatedBytes();
             Answer answer = api.apply(request);

@@ -66,6 +66,12 @@ class NodeResourcesTest {
         assertEquals(0, ready.json().get("missing").size());
         assertEquals(200, server.get("/readyz?consistency=stale").status());
         assertEquals(400, server.get("/readyz?consistensy=stale").status());
+        assertEquals(
+                200,
+                server.get("/readyz?verbose&exclude=a&exclude=b&consistency=stale")
+                        .status());
+        assertEquals(
+                200, server.get("/livez?verbose=true&exclude=serializable_read").status());
     }
 
     @Test

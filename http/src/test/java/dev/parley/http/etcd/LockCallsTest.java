@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.parley.http.api.cluster.TestFacts;
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.etcd.message.CompactionRequest;
@@ -145,7 +146,7 @@ class LockCallsTest {
     }
 
     private Message ask(String rpc, Message request) {
-        return ask(rpc, request, new CallScope(Optional.empty(), HeapShare.UNBOUNDED, () -> false));
+        return ask(rpc, request, new CallScope(Caller.ANYBODY, Optional.empty(), HeapShare.UNBOUNDED, () -> false));
     }
 
     private Message ask(String rpc, Message request, CallScope scope) {
@@ -158,7 +159,7 @@ class LockCallsTest {
     private String lock(long lease, Optional<Duration> deadline, BooleanSupplier over) {
         LockRequest request =
                 LockRequest.newBuilder().setName(NAME).setLease(lease).build();
-        var scope = new CallScope(deadline, HeapShare.UNBOUNDED, over);
+        var scope = new CallScope(Caller.ANYBODY, deadline, HeapShare.UNBOUNDED, over);
         return ((LockResponse) ask("v3lockpb.Lock/Lock", request, scope))
                 .getKey()
                 .toStringUtf8();
@@ -301,7 +302,7 @@ class LockCallsTest {
 
             @Override
             public CallScope scope() {
-                return new CallScope(Optional.empty(), HeapShare.UNBOUNDED, () -> values.size() == 2);
+                return new CallScope(Caller.ANYBODY, Optional.empty(), HeapShare.UNBOUNDED, () -> values.size() == 2);
             }
         };
         if (api.byRpc("v3electionpb.Election/Observe").orElseThrow().serving()

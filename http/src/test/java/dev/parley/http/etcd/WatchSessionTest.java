@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.parley.http.api.cluster.TestFacts;
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.etcd.message.Empty;
@@ -116,7 +117,7 @@ class WatchSessionTest {
     /** Takes as many messages as the test allows. */
     private final class Client implements EtcdExchange {
         private final CallScope scope =
-                new CallScope(Optional.empty(), new HeapShare(Long.MAX_VALUE).part(), () -> false);
+                new CallScope(Caller.ANYBODY, Optional.empty(), new HeapShare(Long.MAX_VALUE).part(), () -> false);
 
         @Override
         public <M extends Message> Optional<M> next(M type) {

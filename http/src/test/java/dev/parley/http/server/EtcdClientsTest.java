@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.parley.http.api.NodeServices;
-import dev.parley.http.api.Routes;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.resource.HttpConfig;
@@ -181,7 +180,7 @@ class EtcdClientsTest {
         AccessControl access = TestServer.access(node);
         jetty.setHandler(new GrpcHandler(
                 access,
-                Routes.etcd(config, node, watches, access),
+                Protocols.etcd(config, node, watches, access),
                 new HostNames(List.of(), node.replica(), HostsFile.ofThisMachine(), () -> true),
                 new HeapShare(1 << 20),
                 new Meters(node.replica(), node.facts(), node.board(), watches)));

@@ -14,8 +14,6 @@ import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.NodeServices;
-import dev.parley.http.api.Router;
-import dev.parley.http.api.Routes;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.cluster.InternalAnswers;
@@ -25,6 +23,7 @@ import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.api.openapi.DescribedExchange;
 import dev.parley.http.api.process.ProcessService;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.EventWriter;
 import dev.parley.http.api.resource.HttpConfig;
@@ -188,20 +187,22 @@ public final class TestServer implements AutoCloseable {
                 submission -> new Replica.Result.Unknown(), new Reading.Unavailable(Replica.Refusal.NOT_READY));
         NodeServices node = services(replica, () -> 0);
         WatcherRegistry watches = new WatcherRegistry(() -> false);
-        return Routes.all(LOCAL, node, watches, new Meters(replica, node.facts(), node.board(), watches), access(node));
+        return Protocols.of(
+                        LOCAL, node, watches, new Meters(replica, node.facts(), node.board(), watches), access(node))
+                .routes();
     }
 
     /** What answers the requests to a node, without a network. */
-    public static Function<Request, Answer> api(Replica replica, LongSupplier nanos) {
+    public static Function<ApiRequest, Answer> api(Replica replica, LongSupplier nanos) {
         NodeServices node = services(replica, nanos);
         WatcherRegistry watches = new WatcherRegistry(() -> false);
         Meters meters = new Meters(replica, node.facts(), node.board(), watches);
-        Router router = new Router(Routes.all(LOCAL, node, watches, meters, access(node)));
+        Protocols protocols = Protocols.of(LOCAL, node, watches, meters, access(node));
         HostNames hosts = new HostNames(List.of(), replica, HostsFile.ofThisMachine(), () -> true);
         Cors cors = new Cors(List.of(), hosts, replica);
         ProblemAnswers problems = new ProblemAnswers("n1");
         var dispatcher = new RequestDispatcher(
-                access(node), router, cors, replica, node.facts(), problems, meters, nanos, Runnable::run);
+                access(node), protocols, cors, replica, node.facts(), problems, meters, nanos, Runnable::run);
         return request -> {
             CompletableFuture<Answer> answer = new CompletableFuture<>();
             dispatcher.begin(request, new Recording(answer)).run();

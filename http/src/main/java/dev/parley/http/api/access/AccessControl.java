@@ -5,9 +5,10 @@ import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.HttpConfig;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights.Openness;
 import dev.parley.http.api.resource.Trail;
 import dev.parley.http.api.resource.UserLimit;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
@@ -30,10 +31,9 @@ import java.util.function.Supplier;
  * cluster enforces none, it costs a request nothing. Any thread.
  */
 public final class AccessControl implements Caller.Judge, AutoCloseable {
-    private static final String SPRING = "/spring/";
 
     private final AgreedRights rights;
-    private final OpenRoutes openRoutes;
+
     private final Authenticator authenticator;
     private final InternalAnswers secrets;
     private final AuditLog audit;
@@ -46,7 +46,6 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     private AccessControl(
             AgreedRights rights,
-            OpenRoutes openRoutes,
             Authenticator authenticator,
             Tickets tickets,
             InternalAnswers secrets,
@@ -56,7 +55,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         this.auditsAlways = audit.isAlwaysOn();
         this.epochMillis = epochMillis;
         this.rights = rights;
-        this.openRoutes = openRoutes;
+
         this.authenticator = authenticator;
         this.tickets = tickets;
         this.secrets = secrets;
@@ -77,7 +76,6 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         AgreedRights rights = new AgreedRights(replica, environment.nanos(), mark);
         AccessControl control = new AccessControl(
                 rights,
-                new OpenRoutes(config.admission().opensMetrics()),
                 new Authenticator(rights, environment, config.cluster(), secrets),
                 new Tickets(environment.secrets(), environment.epochMillis(), secrets),
                 secrets,
@@ -133,59 +131,38 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     // -- who asks ---------------------------------------------------------------------------------------------------
 
     /**
-     * Begins to look at who sends a request; empty when that makes no difference.
-     *
-     * @param route where the request leads; empty when it leads nowhere
-     */
-    public Optional<RequestAccess> of(Request request, Optional<Route> route) {
-        String path = request.path();
-        boolean changesRights = request.changes()
-                && (path.startsWith("/v1/access") || path.startsWith("/v3") && path.contains("/auth/"));
-        // The permissions for layers depend on what a read finds, and opening a secret is audited even while rights are
-        // off.
-        boolean readsLayers = path.startsWith("/v1/config-apps/") || path.startsWith(SPRING);
-        if (!changesRights && !readsLayers && isOff()) {
-            return Optional.empty();
-        }
-        Trail trail = new Trail(
-                audit,
-                epochMillis,
-                route.map(Route::template).orElse(""),
-                new Trail.From(request.address(), request.method(), request.id()));
-        return Optional.of(new RequestAccess(this, request, route, trail));
-    }
-
-    /**
-     * Begins what the audit log is told of a call that has no route.
+     * Starts the audit trail of a request. Returns {@link Trail#NONE} if it makes no difference who the caller is.
      *
      * @param name see {@link Trail#serve}
      */
-    public Trail trail(String name, boolean changesRights, Supplier<Trail.From> from) {
-        return changesRights || !isOff() ? new Trail(audit, epochMillis, name, from.get()) : Trail.NONE;
+    public Trail trail(String name, AuditClass subject, boolean changes, Supplier<Trail.From> from) {
+        return subject.isAlwaysTraced(changes) || !isOff()
+                ? new Trail(audit, epochMillis, name, subject, from.get())
+                : Trail.NONE;
     }
 
     /**
-     * Says who asks.
+     * Authenticates the caller of a route.
      *
-     * @param route where the request leads; empty when it leads nowhere
+     * @param authorization the request's credentials, in the syntax of the {@code Authorization} header
      * @throws Problem when rights are enforced and nobody known asks for something that is not open
      */
-    Caller identify(Request request, Optional<Route> route, Trail trail) {
+    public Caller identify(Request request, Optional<String> authorization, Openness openness, Trail trail) {
         Object basis = rights.basis();
         if (rights.are(Mode.OFF)) {
-            return anybody(request.address(), basis, trail, proofOf(request, false));
+            return anybody(request.address(), basis, trail, proofOf(request, authorization, false));
         }
         boolean isPreflight = request.method().equals("OPTIONS");
-        boolean isOpen = isPreflight || route.isPresent() && openRoutes.isOpen(route.get());
-        if (!isPreflight && (route.isEmpty() || openRoutes.dependsOnRights(route.get())) && !isOperator(request)) {
+        boolean isOpen = isPreflight || openness != Openness.USERS;
+        boolean dependsOnRights = openness == Openness.USERS || openness == Openness.PER_CALL;
+        if (!isPreflight && dependsOnRights && !isOperator(request)) {
             requireCurrent(); // first, because a token that this node does not know yet is not a wrong one
         }
         // Whoever asks whether the node lives must hear that, whatever else they show.
-        boolean isHeldBack = route.isEmpty() || !openRoutes.isForEverybody(route.get());
-        Optional<Proof> proof = proofOf(request, isHeldBack);
-        boolean shown = proof.isPresent() || authorization(request).isPresent();
+        Optional<Proof> proof = proofOf(request, authorization, openness != Openness.PUBLIC);
+        boolean shown = proof.isPresent() || authorization.isPresent();
         if (shown && proof.isEmpty()) {
-            trail.by(authenticator.claimed(authorization(request).orElseThrow()));
+            trail.by(authenticator.claimed(authorization.orElseThrow()));
         }
         if (proof.isEmpty() && !isOpen && enforces()) {
             String detail = shown
@@ -243,27 +220,15 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         }
     }
 
-    private Optional<Proof> proofOf(Request request, boolean isHeldBack) {
+    private Optional<Proof> proofOf(Request request, Optional<String> authorization, boolean isHeldBack) {
         return isOperator(request)
                 ? Optional.of(Proof.OPERATOR)
-                : authorization(request).flatMap(shown -> proofOf(shown, request.address(), isHeldBack));
-    }
-
-    /** Clients of Spring Cloud Config send {@code spring.cloud.config.token} in a header of their own. */
-    private static Optional<String> authorization(Request request) {
-        return first(request, "Authorization").or(() -> first(request, "X-Config-Token")
-                .filter(token -> request.path().startsWith(SPRING))
-                .map(token -> "Bearer " + token));
+                : authorization.flatMap(shown -> proofOf(shown, request.address(), isHeldBack));
     }
 
     private boolean isOperator(Request request) {
-        Optional<String> secret = first(request, InternalAnswers.SECRET_HEADER);
+        Optional<String> secret = request.firstHeader(InternalAnswers.SECRET_HEADER);
         return secret.isPresent() && secrets.admits(secret);
-    }
-
-    private static Optional<String> first(Request request, String header) {
-        List<String> lines = request.headerLines(header);
-        return lines.isEmpty() ? Optional.empty() : Optional.of(lines.getFirst());
     }
 
     private Optional<Proof> proofOf(String authorization, String address, boolean isHeldBack) {
@@ -275,7 +240,9 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     /** What a page puts into the address of a stream, see {@link Tickets}. While no rights count, it stands for nobody. */
     String ticketFor(Request request) {
-        return tickets.make(proofOf(request, false).map(Proof::credential).orElse(""));
+        return tickets.make(proofOf(request, request.firstHeader("Authorization"), false)
+                .map(Proof::credential)
+                .orElse(""));
     }
 
     /** @param isHeldBack whether those who failed too often are told so, and not only taken for nobody */
@@ -295,9 +262,9 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
      *
      * @throws Problem when too many were wrong
      */
-    public Optional<String> logIn(String user, String password) {
-        Caller.current().trail().by(authenticator.known(user));
-        return authenticator.logIn(user, password, Caller.current().address());
+    public Optional<String> logIn(Caller caller, String user, String password) {
+        caller.trail().by(authenticator.known(user));
+        return authenticator.logIn(user, password, caller.address());
     }
 
     /** What the cluster keeps of a password. @throws Problem when it is too long */
@@ -306,14 +273,6 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     }
 
     // -- what they may do -------------------------------------------------------------------------------------------
-
-    /** Asks for the rights that a route takes. @throws Problem when the caller lacks one */
-    public void require(Caller caller, Request request, Route route, String rest) {
-        boolean isOpen = openRoutes.isOpen(route) || request.method().equals("OPTIONS"); // browsers ask without a token
-        if (caller != Caller.ANYBODY && !isOpen) {
-            RouteNeeds.of(request, route, rest).forEach(caller::require);
-        }
-    }
 
     @Override
     public Optional<Permission> missing(String user, Need need, boolean asks) {

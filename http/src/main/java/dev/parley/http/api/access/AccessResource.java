@@ -1,18 +1,19 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.api.answer.AccessAnswers;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
@@ -23,8 +24,8 @@ import dev.parley.store.access.Rights;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
@@ -41,30 +42,44 @@ import java.util.stream.Stream;
 
 /** {@code /v1/access}: how rights are enforced, who has which, and what would have been refused. */
 public final class AccessResource implements Resource {
-    private final Replica replica;
+    /** Every user may see whether access control is enforced. */
+    private static final RouteRights MODE_RIGHTS = RouteRights.of((request, none) ->
+            request.changes() ? List.of(Need.of(Verb.MANAGE, AccessKind.ACCESS, "mode")) : List.of());
+
+    private static final RouteRights LIST_RIGHTS = RouteRights.of(
+            (request, none) -> List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, KeyRange.ALL)));
+    private static final RouteRights ENTRY_RIGHTS = RouteRights.of((request, name) ->
+            List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, ResourceNames.ofPath(name))));
+
     private final AccessControl access;
 
-    public AccessResource(Replica replica, AccessControl access) {
-        this.replica = replica;
+    public AccessResource(AccessControl access) {
         this.access = access;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/access", true).on("GET", this::state).on("PUT", this::setMode),
-                Route.of("/v1/access/check", true).on("GET", this::check),
-                Route.of("/v1/access/report", false).on("GET", this::report).on("DELETE", this::forgetReport),
-                Route.of("/v1/access/users", true).on("GET", (request, rest) -> list(request, Family.USER)),
-                Route.of("/v1/access/roles", true).on("GET", (request, rest) -> list(request, Family.ROLE)),
-                Route.ofConditional("/v1/access/users/<name>")
+                Route.replicated("/v1/access", MODE_RIGHTS, AuditClass.ACCESS)
+                        .on("GET", this::state)
+                        .on("PUT", this::setMode),
+                Route.replicated("/v1/access/check", RouteRights.ANY_USER, AuditClass.ACCESS)
+                        .on("GET", this::check),
+                Route.local("/v1/access/report", LIST_RIGHTS, AuditClass.ACCESS)
+                        .on("GET", this::report)
+                        .on("DELETE", this::forgetReport),
+                Route.replicated("/v1/access/users", LIST_RIGHTS, AuditClass.ACCESS)
+                        .on("GET", (request, rest) -> list(request, Family.USER)),
+                Route.replicated("/v1/access/roles", LIST_RIGHTS, AuditClass.ACCESS)
+                        .on("GET", (request, rest) -> list(request, Family.ROLE)),
+                Route.conditional("/v1/access/users/<name>", ENTRY_RIGHTS, AuditClass.ACCESS)
                         .on("GET", (request, rest) -> get(request, Family.USER, rest))
                         .on("PUT", this::putUser)
                         .on(
                                 "DELETE",
                                 (request, rest) ->
                                         delete(request, new AccessCommand.DeleteUser(ResourceNames.ofPath(rest)))),
-                Route.ofConditional("/v1/access/roles/<name>")
+                Route.conditional("/v1/access/roles/<name>", ENTRY_RIGHTS, AuditClass.ACCESS)
                         .on("GET", (request, rest) -> get(request, Family.ROLE, rest))
                         .on("PUT", this::putRole)
                         .on(
@@ -73,28 +88,28 @@ public final class AccessResource implements Resource {
                                         delete(request, new AccessCommand.DeleteRole(ResourceNames.ofPath(rest)))));
     }
 
-    private Answer delete(Request request, AccessCommand command) {
+    private Answer delete(ApiRequest request, AccessCommand command) {
         Duration timeout = request.onlyTimeout();
         return WriteHeaders.of(request)
-                .write(replica, Conditions.of(request).before(command), request, Bytes.EMPTY, timeout);
+                .write(request.replica(), Conditions.of(request).before(command), request, Bytes.EMPTY, timeout);
     }
 
-    private Answer write(Request request, Function<JsonObject, AccessCommand> read) {
+    private Answer write(ApiRequest request, Function<JsonObject, AccessCommand> read) {
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         AccessCommand command = JsonObject.read(request, content, read);
-        return companions.write(replica, conditions.before(command), request, content, timeout);
+        return companions.write(request.replica(), conditions.before(command), request, content, timeout);
     }
 
     // -- the mode ---------------------------------------------------------------------------------------------------
 
-    private Answer state(Request request, String rest) {
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+    private Answer state(ApiRequest request, String rest) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             JsonWriter json = new JsonWriter(128);
             json.object().name("mode").text(text(Access.state(read.view()).mode()));
-            json.name("user").text(Caller.current().user()).end();
+            json.name("user").text(request.caller().user()).end();
             return read.mark(Answer.json(200, json));
         }
     }
@@ -103,7 +118,7 @@ public final class AccessResource implements Resource {
         return mode.name().toLowerCase(Locale.ROOT);
     }
 
-    private Answer setMode(Request request, String rest) {
+    private Answer setMode(ApiRequest request, String rest) {
         return write(request, body -> {
             String wanted = body.only(List.of("mode")).requiredText("mode");
             Mode mode = Stream.of(Mode.values())
@@ -114,7 +129,7 @@ public final class AccessResource implements Resource {
         });
     }
 
-    private Answer report(Request request, String rest) {
+    private Answer report(ApiRequest request, String rest) {
         request.params(List.of());
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("refusals").array();
@@ -124,7 +139,7 @@ public final class AccessResource implements Resource {
             json.end();
         }
         json.endArray().name("without_user").array();
-        replica.view().ifPresent(newest -> {
+        request.replica().view().ifPresent(newest -> {
             try (StateView view = newest) {
                 withoutUser(json, view);
             }
@@ -146,7 +161,7 @@ public final class AccessResource implements Resource {
         }
     }
 
-    private Answer forgetReport(Request request, String rest) {
+    private Answer forgetReport(ApiRequest request, String rest) {
         request.params(List.of());
         access.forgetObserved();
         return Answer.of(204);
@@ -154,19 +169,19 @@ public final class AccessResource implements Resource {
 
     // -- who may what -----------------------------------------------------------------------------------------------
 
-    private Answer check(Request request, String rest) {
+    private Answer check(ApiRequest request, String rest) {
         List<String> known = new ArrayList<>(ReadLevel.NEWEST);
         known.addAll(List.of("user", "permission"));
         var params = request.params(known);
-        String user = params.text("user").orElse(Caller.current().user());
+        String user = params.text("user").orElse(request.caller().user());
         Permission wanted = params.text("permission")
                 .flatMap(PermissionText::parse)
                 .orElseThrow(() -> Problem.parameter(
                         "permission", "permission must be a verb, a kind and a name, as in: write key orders/7"));
-        if (!user.equals(Caller.current().user())) {
-            Caller.current().require(Need.of(Verb.READ, AccessKind.ACCESS, user.isEmpty() ? "-" : user));
+        if (!user.equals(request.caller().user())) {
+            request.caller().require(Need.of(Verb.READ, AccessKind.ACCESS, user.isEmpty() ? "-" : user));
         }
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             Rights rights = Access.rights(read.view(), user, read.revision());
             Optional<Permission> missing = rights.missing(Need.of(wanted.verb(), wanted.kind(), wanted.range()));
             JsonWriter json = new JsonWriter(256);
@@ -181,21 +196,21 @@ public final class AccessResource implements Resource {
         }
     }
 
-    private Answer list(Request request, Family family) {
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+    private Answer list(ApiRequest request, Family family) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name(family.text() + "s").array();
             Access.all(read.view(), family, read.revision()).stream()
-                    .filter(entry -> Caller.current().sees(AccessKind.ACCESS, entry.name()))
+                    .filter(entry -> request.caller().sees(AccessKind.ACCESS, entry.name()))
                     .forEach(entry -> AccessAnswers.write(json, entry));
             json.endArray().name("revision").number(read.revision());
             return read.mark(Answer.json(200, json.end()));
         }
     }
 
-    private Answer get(Request request, Family family, String rest) {
+    private Answer get(ApiRequest request, Family family, String rest) {
         String name = ResourceNames.ofPath(rest);
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Access.Entry entry = Access.find(read.view(), family, name, read.revision())
                     .orElseThrow(() -> read.mark(AccessAnswers.unknown(family.text(), name)));
             JsonWriter json = new JsonWriter(256);
@@ -204,7 +219,7 @@ public final class AccessResource implements Resource {
         }
     }
 
-    private Answer putUser(Request request, String rest) {
+    private Answer putUser(ApiRequest request, String rest) {
         String name = ResourceNames.ofPath(rest);
         return write(request, body -> {
             body.only(List.of("roles", "password"));
@@ -215,7 +230,7 @@ public final class AccessResource implements Resource {
         });
     }
 
-    private Answer putRole(Request request, String rest) {
+    private Answer putRole(ApiRequest request, String rest) {
         String name = ResourceNames.ofPath(rest);
         return write(request, body -> {
             List<String> texts =

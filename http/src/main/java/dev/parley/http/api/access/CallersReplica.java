@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The replica as requests see it: whatever is submitted is signed by the {@link Caller} of the thread, so that no resource has to think of
+ * The replica as one request sees it: whatever is submitted is signed by the {@link Caller}, so that no resource has to think of
  * it, and what this node knows to be forbidden is refused before it takes room in the log.
  */
-public record CallersReplica(Replica replica, AccessControl access) implements Replica {
+public record CallersReplica(Replica replica, AccessControl access, Caller caller) implements Replica {
     @Override
     public void submit(Submission submission, Duration timeout, Consumer<Result> asking) {
         boolean changesRights = changesRights(submission.command());
@@ -34,13 +34,13 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
             return;
         }
         Consumer<Result> answered = changesRights ? access.beforeNext(asking) : asking;
-        Caller caller = Caller.current();
+
         if (caller == Caller.ANYBODY) {
             replica.submit(submission, timeout, changesRights ? answered : withoutUser(answered));
             return;
         }
         Optional<Result> refusal =
-                submission.command() instanceof ClientCommand command ? refusal(caller, command) : Optional.empty();
+                submission.command() instanceof ClientCommand command ? refusal(command) : Optional.empty();
         Trail trail = caller.trail();
         Submission signed = caller.sign(submission);
         Submission located = changesRights ? signed.from(trail.origin()) : signed;
@@ -83,7 +83,7 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
                 || command instanceof Command.WhenMatches when && changesRights(when.command());
     }
 
-    private Optional<Result> refusal(Caller caller, ClientCommand command) {
+    private Optional<Result> refusal(ClientCommand command) {
         if (command instanceof Command.Put put
                 && put.lease() instanceof Command.LeaseChoice.None
                 && caller.hasRequired(Need.of(Verb.WRITE, AccessKind.KEY, put.key()))) {
@@ -110,7 +110,7 @@ public record CallersReplica(Replica replica, AccessControl access) implements R
     /** Rights may have changed while the read waited; those that the state shows count. */
     @Override
     public void read(boolean stale, long revisionMin, Duration timeout, Consumer<Reading> answered) {
-        Caller caller = Caller.current();
+
         replica.read(stale, revisionMin, timeout, reading -> {
             if (caller == Caller.ANYBODY || caller.isStillAllowed()) {
                 answered.accept(reading);

@@ -7,7 +7,6 @@ import dev.parley.http.message.WebSocketHandler;
 import dev.parley.http.message.WebSocketSession;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -73,27 +72,11 @@ final class OpenAnswers {
 
             /** An answer either ends by itself or is cut off, never both: whoever takes it from the open ones decides. */
             private boolean run(Writing writing) throws IOException {
-                boolean more = onBehalf(writing);
+                boolean more = writing.write();
                 if (!more && !all.remove(open)) {
                     throw new IOException("a right was withdrawn");
                 }
                 return more;
-            }
-
-            /** A stream may be written by another thread than the one that served the request. */
-            private boolean onBehalf(Writing writing) throws IOException {
-                try {
-                    return caller.onBehalf(() -> {
-                                try {
-                                    return writing.write();
-                                } catch (IOException broken) {
-                                    throw new UncheckedIOException(broken);
-                                }
-                            })
-                            .get();
-                } catch (UncheckedIOException broken) {
-                    throw broken.getCause();
-                }
             }
 
             @Override
@@ -104,7 +87,6 @@ final class OpenAnswers {
         };
     }
 
-    /** Each message is handled on behalf of whoever opened the socket. */
     WebSocketHandler guard(Caller caller, WebSocketHandler handler) {
         return new GuardedSocket(caller, handler);
     }
@@ -127,17 +109,17 @@ final class OpenAnswers {
         @Override
         public void opened(WebSocketSession session) {
             forget = add(caller, () -> session.close(WebSocketClosing.POLICY, "a right was withdrawn"));
-            caller.run(() -> handler.opened(session));
+            handler.opened(session);
         }
 
         @Override
         public void text(String message) {
-            caller.run(() -> handler.text(message));
+            handler.text(message);
         }
 
         @Override
         public void binary(byte[] message) {
-            caller.run(() -> handler.binary(message));
+            handler.binary(message);
         }
 
         @Override

@@ -1,10 +1,12 @@
 package dev.parley.http.api.access;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Request;
 import java.util.List;
 
 /** {@code /v1/access/tickets}: for pages that open a stream whose request can have no header. */
@@ -17,10 +19,11 @@ public final class TicketResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/access/tickets", false).on("POST", this::make));
+        return List.of(Route.local("/v1/access/tickets", RouteRights.ANY_USER, AuditClass.ACCESS)
+                .on("POST", this::make));
     }
 
-    private Answer make(Request request, String rest) {
+    private Answer make(ApiRequest request, String rest) {
         request.params(List.of());
         JsonWriter json = new JsonWriter(128);
         json.object().name("ticket").text(access.ticketFor(request));

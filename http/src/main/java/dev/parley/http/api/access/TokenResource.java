@@ -2,27 +2,28 @@ package dev.parley.http.api.access;
 
 import dev.parley.http.api.answer.AccessAnswers;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
@@ -34,12 +35,10 @@ import java.util.Optional;
 public final class TokenResource implements Resource {
     private static final Duration TTL_MAX = Duration.ofDays(10 * 365);
 
-    private final Replica replica;
     private final String cluster;
     private final Environment environment;
 
-    public TokenResource(Replica replica, String cluster, Environment environment) {
-        this.replica = replica;
+    public TokenResource(String cluster, Environment environment) {
         this.cluster = cluster;
         this.environment = environment;
     }
@@ -47,13 +46,16 @@ public final class TokenResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/access/tokens", true).on("GET", this::list).on("POST", this::make),
-                Route.of("/v1/access/tokens/<id>", true).on("DELETE", this::delete));
+                Route.replicated("/v1/access/tokens", RouteRights.ANY_USER, AuditClass.ACCESS)
+                        .on("GET", this::list)
+                        .on("POST", this::make),
+                Route.replicated("/v1/access/tokens/<id>", RouteRights.ANY_USER, AuditClass.ACCESS)
+                        .on("DELETE", this::delete));
     }
 
-    private Answer list(Request request, String rest) {
-        Caller caller = Caller.current();
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+    private Answer list(ApiRequest request, String rest) {
+        Caller caller = request.caller();
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("tokens").array();
             for (Access.Entry entry : Access.all(read.view(), Family.TOKEN, read.revision())) {
@@ -67,7 +69,7 @@ public final class TokenResource implements Resource {
         }
     }
 
-    private Answer make(Request request, String rest) {
+    private Answer make(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         if (request.hasHeader("Idempotency-Key")) {
             throw Problem.header("Idempotency-Key", "A token is told once, so its request cannot be repeated.");
@@ -76,12 +78,13 @@ public final class TokenResource implements Resource {
         TokenSecret secret = TokenSecret.make(environment.secrets());
         AccessCommand.PutToken command = JsonObject.read(request, content, body -> {
             body.only(List.of("user", "ttl"));
-            String user = body.text("user").orElse(Caller.current().user());
+            String user = body.text("user").orElse(request.caller().user());
             ResourceNames.requireNameField("/user", user);
             return new AccessCommand.PutToken(
-                    secret.id(), user, secret.hash(cluster), end(Caller.current(), user, body.text("ttl")));
+                    secret.id(), user, secret.hash(cluster), end(request.caller(), user, body.text("ttl")));
         });
-        Result result = replica.submit(WriteHeaders.of(request).submission(command, request, content), timeout);
+        Result result =
+                request.replica().submit(WriteHeaders.of(request).submission(command, request, content), timeout);
         if (!(result instanceof Result.Decided(Outcome.AccessStored stored, long revision))) {
             return Outcomes.answer(result, Outcomes.Asked.of(command));
         }
@@ -119,9 +122,9 @@ public final class TokenResource implements Resource {
                 .orElseThrow(() -> Problem.field("/ttl", "ttl must be a whole number and a unit, from 1s to 87600h."));
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         var command = new AccessCommand.DeleteToken(ResourceNames.ofPath(rest));
-        return WriteHeaders.of(request).write(replica, command, request, Bytes.EMPTY, timeout);
+        return WriteHeaders.of(request).write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 }

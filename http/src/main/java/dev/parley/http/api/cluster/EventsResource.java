@@ -2,14 +2,16 @@ package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.EventWriter;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -37,10 +39,12 @@ public final class EventsResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.ofEvents("/v1/events", false).on("GET", this::get));
+        return List.of(Route.local("/v1/events", RouteRights.CLUSTER, AuditClass.CONTROL)
+                .withEvents()
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Params params = request.params(PARAMETERS);
         String category = params.text("category").orElse("");
         if (!category.isEmpty() && !CATEGORIES.contains(category)) {

@@ -6,19 +6,21 @@ import dev.parley.coordination.outgoing.AddressRule;
 import dev.parley.http.Nearest;
 import dev.parley.http.api.answer.HookAnswers;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
@@ -27,8 +29,8 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Hooks.Hook;
@@ -38,30 +40,38 @@ import java.util.Optional;
 
 /** {@code /v1/hooks}: who is told of events by HTTP. */
 public final class HookResource implements Resource {
+    /** A hook receives the events of the whole cluster, so listing or creating hooks also requires permission to read the cluster. */
+    private static final RouteRights LIST_RIGHTS = RouteRights.of(
+            (request, none) -> List.of(Need.of(Verb.READ, AccessKind.HOOK, KeyRange.ALL), Need.ofCluster(Verb.READ)));
+
+    /** The owner of a hook may read and delete it, so these methods are checked once the hook has been looked up. */
+    private static final RouteRights HOOK_RIGHTS = RouteRights.of((request, id) -> request.method()
+                    .equals("PUT")
+            ? List.of(Need.of(Verb.MANAGE, AccessKind.HOOK, ResourceNames.ofPath(id)), Need.ofCluster(Verb.READ))
+            : List.of());
+
     private static final List<String> FIELDS = List.of("event", "url", "priority");
 
-    private final Replica replica;
     private final List<String> hosts;
 
     /** @param hosts that hooks may be sent to */
-    public HookResource(Replica replica, List<String> hosts) {
-        this.replica = replica;
+    public HookResource(List<String> hosts) {
         this.hosts = hosts;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/hooks", true).on("GET", this::list),
-                Route.ofConditional("/v1/hooks/<id>")
+                Route.replicated("/v1/hooks", LIST_RIGHTS, AuditClass.CONTROL).on("GET", this::list),
+                Route.conditional("/v1/hooks/<id>", HOOK_RIGHTS, AuditClass.CONTROL)
                         .on("GET", this::get)
                         .on("PUT", this::put)
                         .on("DELETE", this::delete));
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(512);
             json.object().name("hooks").array();
             Hooks.all(read.view(), read.revision())
@@ -71,12 +81,12 @@ public final class HookResource implements Resource {
         }
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         String id = ResourceNames.ofPath(rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
-        try (OpenRead read = level.open(replica)) {
-            requireOwn(read, id);
+        try (OpenRead read = level.open(request.replica())) {
+            requireOwn(request.caller(), read, id);
             Optional<Hook> hook = Hooks.find(read.view(), id, read.revision());
             read.require(conditions, hook.map(Hook::revision).orElse(0L));
             if (hook.isEmpty()) {
@@ -89,8 +99,7 @@ public final class HookResource implements Resource {
     }
 
     /** Who made a hook may see it; others take rights. */
-    private static void requireOwn(OpenRead read, String id) {
-        Caller caller = Caller.current();
+    private static void requireOwn(Caller caller, OpenRead read, String id) {
         if (Access.ownerOf(read.view(), AccessKind.HOOK, id)
                 .filter(caller.user()::equals)
                 .isEmpty()) {
@@ -99,14 +108,14 @@ public final class HookResource implements Resource {
         }
     }
 
-    private Answer put(Request request, String rest) {
+    private Answer put(ApiRequest request, String rest) {
         String id = ResourceNames.ofPath(rest);
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Command command = conditions.before(JsonObject.read(request, content, body -> hook(id, body)));
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     private HookCommand.PutHook hook(String id, JsonObject body) {
@@ -156,10 +165,10 @@ public final class HookResource implements Resource {
         });
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         Command command = Conditions.of(request).before(new HookCommand.DeleteHook(ResourceNames.ofPath(rest)));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 }

@@ -1,7 +1,10 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -20,7 +23,8 @@ public final class InternalResource implements Resource {
     @Override
     public List<Route> routes() {
         return answers.paths().stream()
-                .map(path -> Route.of(path, false).on("GET", (request, rest) -> answer(request, path)))
+                .map(path -> Route.local(path, RouteRights.NODES, AuditClass.NONE)
+                        .on("GET", (request, rest) -> answer(request, path)))
                 .toList();
     }
 
@@ -33,7 +37,7 @@ public final class InternalResource implements Resource {
         }
     }
 
-    private Answer answer(Request request, String path) {
+    private Answer answer(ApiRequest request, String path) {
         requireSecret(request, answers);
         return Answer.of(200).body(Answer.JSON, answers.answer(path).getBytes(StandardCharsets.UTF_8));
     }

@@ -1,21 +1,22 @@
 package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.health.StatusBoard;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.EventOrigins;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.Times;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Leadership;
 import java.time.Duration;
 import java.util.List;
@@ -24,23 +25,23 @@ import java.util.Optional;
 /** {@code /v1/leader}: which node leads, and asking it to let another one. Any node may be asked. */
 public final class LeaderResource implements Resource {
 
-    private final Replica replica;
     private final StatusBoard board;
 
-    public LeaderResource(Replica replica, StatusBoard board) {
-        this.replica = replica;
+    public LeaderResource(StatusBoard board) {
         this.board = board;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/leader", true).on("GET", this::get),
-                Route.of("/v1/leader:resign", true).on("POST", this::resign));
+                Route.replicated("/v1/leader", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::get),
+                Route.replicated("/v1/leader:resign", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("POST", this::resign));
     }
 
-    private Answer get(Request request, String rest) {
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+    private Answer get(ApiRequest request, String rest) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Optional<Leadership> found = Leadership.in(read.view());
             if (found.isEmpty()) {
                 throw read.mark(nobody());
@@ -58,18 +59,18 @@ public final class LeaderResource implements Resource {
         return Problem.of(ProblemType.NO_LEADER, "Nobody leads at the moment; reads and writes need no leader.");
     }
 
-    private Answer resign(Request request, String rest) {
+    private Answer resign(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         long epoch;
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(replica)) {
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             Optional<Leadership> office = Leadership.in(read.view());
-            if (office.isEmpty() && !companions.isAnswered(read.view())) {
+            if (office.isEmpty() && !companions.isAnswered(request.caller(), read.view())) {
                 throw nobody();
             }
             epoch = office.map(Leadership::epoch).orElse(0L);
         }
         var command = new LivenessCommand.Resign(epoch, EventOrigins.of(request, board.events()));
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 }

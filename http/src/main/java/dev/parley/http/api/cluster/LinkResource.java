@@ -3,11 +3,13 @@ package dev.parley.http.api.cluster;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.Transport;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.WebSocketClosing;
 import dev.parley.http.message.WebSocketHandler;
 import dev.parley.http.message.WebSocketSession;
@@ -38,10 +40,10 @@ public final class LinkResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of(PATH, false).on("GET", this::open));
+        return List.of(Route.local(PATH, RouteRights.NODES, AuditClass.NONE).on("GET", this::open));
     }
 
-    private Answer open(Request request, String rest) {
+    private Answer open(ApiRequest request, String rest) {
         InternalResource.requireSecret(request, internal);
         LinkType lane = request.params(List.of("lane"))
                 .text("lane")

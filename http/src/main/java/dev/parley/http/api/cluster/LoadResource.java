@@ -1,10 +1,12 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Request;
 import java.util.List;
 
 /** {@code /v1/load}: what this node had to do during the last hour, and the room that it has. */
@@ -21,10 +23,11 @@ public final class LoadResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/load", false).on("GET", this::get));
+        return List.of(
+                Route.local("/v1/load", RouteRights.CLUSTER, AuditClass.CONTROL).on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         request.params(List.of());
         JsonWriter json = new JsonWriter(16 << 10);
         json.object().name("node").text(node);

@@ -4,19 +4,21 @@ import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.EventOrigins;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.Times;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LivenessCommand;
@@ -41,18 +43,16 @@ public final class MemberResource implements Resource {
     private static final Duration RESIGNED_WITHIN = Duration.ofSeconds(5);
     static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
-    private final Replica replica;
     private final NodeFacts facts;
     private final MemberStates states;
     private final StatusBoard board;
     private final LongSupplier nanos;
     private final VoterResource voterChanges;
 
-    public MemberResource(
-            Replica replica, NodeFacts facts, MemberStates states, StatusBoard board, LongSupplier nanos) {
+    public MemberResource(NodeFacts facts, MemberStates states, StatusBoard board, LongSupplier nanos) {
         this.nanos = nanos;
-        this.voterChanges = new VoterResource(replica, facts);
-        this.replica = replica;
+        this.voterChanges = new VoterResource(facts);
+
         this.facts = facts;
         this.states = states;
         this.board = board;
@@ -61,16 +61,20 @@ public final class MemberResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/members", true).on("GET", this::list),
-                Route.of("/v1/members/self:drain", true).on("POST", this::drain),
-                Route.of("/v1/members/<id>", true).on("GET", this::get).on("DELETE", this::remove));
+                Route.replicated("/v1/members", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::list),
+                Route.replicated("/v1/members/self:drain", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("POST", this::drain),
+                Route.replicated("/v1/members/<id>", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::get)
+                        .on("DELETE", this::remove));
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         Params params = request.params(LIST_PARAMETERS);
         boolean all = params.flag("all");
         Optional<VoterCount> voters = facts.voters().count();
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("members").array();
             for (Member member : Members.all(read.view())) {
@@ -83,10 +87,10 @@ public final class MemberResource implements Resource {
         }
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         String id = id(rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             Optional<Member> member = Members.find(read.view(), id).filter(found -> isThere(read.view(), found.node()));
             if (member.isEmpty()) {
                 throw read.mark(Problem.of(ProblemType.NO_SUCH_MEMBER, "No member " + id + " is there."));
@@ -128,24 +132,24 @@ public final class MemberResource implements Resource {
     }
 
     /** Nothing new is to come to this node: it says that it leaves, and leads no more. What it has goes on. */
-    private Answer drain(Request request, String rest) {
+    private Answer drain(ApiRequest request, String rest) {
         request.params(List.of());
         if (board.drain()) {
             String correlation = EventOrigins.correlation(request);
             board.events().add(Event.SYSTEM, "draining", correlation);
-            Replica.Status status = replica.status();
+            Replica.Status status = request.replica().status();
             if (status.leader()) {
                 EventLog.Hold hold = board.events()
                         .raise("draining", Event.PRIORITY_MAX, RESIGNED_WITHIN.multipliedBy(2), nanos.getAsLong());
                 var resign = new LivenessCommand.Resign(status.epoch(), EventOrigins.of(request, board.events()));
-                replica.submit(Submission.of(resign), RESIGNED_WITHIN, result -> hold.close());
+                request.replica().submit(Submission.of(resign), RESIGNED_WITHIN, result -> hold.close());
             }
         }
         return Answer.json(
                 202, new JsonWriter(32).object().name("state").text("leaving").end());
     }
 
-    private Answer remove(Request request, String rest) {
+    private Answer remove(ApiRequest request, String rest) {
         String id = id(rest);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
@@ -154,7 +158,7 @@ public final class MemberResource implements Resource {
         }
         voterChanges.demoteBeforeRemoval(request, id, timeout);
         Command command = new MemberCommand.RemoveMember(id);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 
     static String id(String raw) {

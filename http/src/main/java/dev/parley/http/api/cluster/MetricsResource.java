@@ -1,9 +1,11 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -12,17 +14,21 @@ public final class MetricsResource implements Resource {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
     private final Meters meters;
+    private final boolean isPublic;
 
-    public MetricsResource(Meters meters) {
+    /** @param isPublic whether {@code access.open} lists the metrics */
+    public MetricsResource(Meters meters, boolean isPublic) {
+        this.isPublic = isPublic;
         this.meters = meters;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/metrics", false).on("GET", this::get));
+        return List.of(Route.local("/metrics", isPublic ? RouteRights.PUBLIC : RouteRights.CLUSTER, AuditClass.NONE)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         return Answer.of(200).body(TEXT, meters.scrape().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,9 +3,12 @@ package dev.parley.http.api.cluster;
 import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.Route.Handling;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -55,16 +58,16 @@ public final class OtherNodeResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/members/<id>/load", false)
+                Route.local("/v1/members/<id>/load", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .on("GET", (request, node) -> answer(request, node, "/v1/load")),
-                Route.of("/v1/members/<id>/scrub", false)
+                Route.local("/v1/members/<id>/scrub", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .on("GET", (request, node) -> answer(request, node, "/v1/scrub"))
                         .on("POST", (request, node) -> answer(request, node, "/v1/scrub")),
-                Route.of("/v1/members/<id>:drain", false)
+                Route.local("/v1/members/<id>:drain", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .on("POST", (request, node) -> answer(request, node, "/v1/members/self:drain")));
     }
 
-    private Answer answer(Request request, String rawNode, String path) {
+    private Answer answer(ApiRequest request, String rawNode, String path) {
         request.params(List.of());
         String node = ResourceNames.ofPath(rawNode);
         if (node.equals(self)) {
@@ -93,7 +96,7 @@ public final class OtherNodeResource implements Resource {
         }
     }
 
-    private Answer ask(Request request, String node, String url) {
+    private Answer ask(ApiRequest request, String node, String url) {
         HttpRequest.Builder asking = HttpRequest.newBuilder(URI.create(url))
                 .method(request.changes() ? "POST" : "GET", HttpRequest.BodyPublishers.noBody())
                 .header(RequestIds.HEADER, request.id())

@@ -1,12 +1,14 @@
 package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.event.EventLog;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.Times;
 import java.util.List;
 
@@ -24,10 +26,11 @@ public final class QueueResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/queue", false).on("GET", this::get));
+        return List.of(Route.local("/v1/queue", RouteRights.CLUSTER, AuditClass.CONTROL)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         request.params(List.of());
         EventLog.Level level = events.level();
         JsonWriter json = new JsonWriter(96);

@@ -1,13 +1,15 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
@@ -28,11 +30,13 @@ public final class SnapshotResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of(PATH, false).on("POST", this::offer),
-                Route.of(PATH + "/<id>", false).on("GET", this::read).on("DELETE", this::release));
+                Route.local(PATH, RouteRights.NODES, AuditClass.NONE).on("POST", this::offer),
+                Route.local(PATH + "/<id>", RouteRights.NODES, AuditClass.NONE)
+                        .on("GET", this::read)
+                        .on("DELETE", this::release));
     }
 
-    private Answer offer(Request request, String rest) {
+    private Answer offer(ApiRequest request, String rest) {
         InternalResource.requireSecret(request, internal);
         Params params = request.params(List.of("log", "above"));
         UUID log = params.text("log")
@@ -59,7 +63,7 @@ public final class SnapshotResource implements Resource {
         }
     }
 
-    private Answer read(Request request, String id) {
+    private Answer read(ApiRequest request, String id) {
         InternalResource.requireSecret(request, internal);
         Params params = request.params(List.of("file", "from"));
         String file = params.text("file").orElseThrow(() -> Problem.parameter("file", "file must name a file."));
@@ -70,7 +74,7 @@ public final class SnapshotResource implements Resource {
         return Answer.of(200).body("application/octet-stream", part);
     }
 
-    private Answer release(Request request, String id) {
+    private Answer release(ApiRequest request, String id) {
         InternalResource.requireSecret(request, internal);
         request.params(List.of());
         internal.snapshots().release(id);

@@ -1,17 +1,18 @@
 package dev.parley.http.api.cluster;
 
 import dev.parley.coordination.health.StatusBoard;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +20,16 @@ import java.util.function.BooleanSupplier;
 
 /** {@code /v1/status}, {@code /livez} and {@code /readyz}: this node, as it sees itself. */
 public final class StatusResource implements Resource {
+    /** Probes written for etcd send these parameters, which mean nothing here. */
+    private static final List<String> IGNORED_BY_PROBES = List.of("verbose", "exclude");
+
     private final HttpConfig config;
-    private final Replica replica;
     private final NodeFacts facts;
     private final BooleanSupplier stopping;
     private final StatusBoard board;
 
-    public StatusResource(
-            HttpConfig config, Replica replica, NodeFacts facts, BooleanSupplier stopping, StatusBoard board) {
+    public StatusResource(HttpConfig config, NodeFacts facts, BooleanSupplier stopping, StatusBoard board) {
         this.config = config;
-        this.replica = replica;
         this.facts = facts;
         this.stopping = stopping;
         this.board = board;
@@ -37,21 +38,22 @@ public final class StatusResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/livez", false).on("GET", this::alive),
-                Route.of("/readyz", false).on("GET", this::ready),
-                Route.of("/v1/status", false).on("GET", this::status));
+                Route.local("/livez", RouteRights.PUBLIC, AuditClass.NONE).on("GET", this::alive),
+                Route.local("/readyz", RouteRights.PUBLIC, AuditClass.NONE).on("GET", this::ready),
+                Route.local("/v1/status", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::status));
     }
 
-    private Answer alive(Request request, String rest) {
-        request.params(List.of());
+    private Answer alive(ApiRequest request, String rest) {
+        request.params(List.of(), IGNORED_BY_PROBES);
         return Answer.json(
                 200, new JsonWriter(16).object().name("alive").bool(true).end());
     }
 
-    private Answer ready(Request request, String rest) {
-        Params params = request.params(List.of("consistency"));
+    private Answer ready(ApiRequest request, String rest) {
+        Params params = request.params(List.of("consistency"), IGNORED_BY_PROBES);
         boolean stale = ReadLevel.of(params).stale();
-        Status status = replica.status();
+        Status status = request.replica().status();
         boolean ready = !leaves() && (stale ? status.staleReady() : status.ready());
         if (!ready) {
             throw Problem.of(ProblemType.NOT_READY, why(status))
@@ -100,9 +102,9 @@ public final class StatusResource implements Resource {
                 : "The store is broken: " + status.problem() + ".";
     }
 
-    private Answer status(Request request, String rest) {
+    private Answer status(ApiRequest request, String rest) {
         request.params(List.of());
-        Status status = replica.status();
+        Status status = request.replica().status();
         NodeFacts.ZooKeeper zookeeper = facts.zookeeper();
         JsonWriter json = new JsonWriter(512);
         json.object().name("node").text(config.node());

@@ -3,11 +3,13 @@ package dev.parley.http.api.cluster;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.Times;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Members;
@@ -18,12 +20,10 @@ import java.util.TreeMap;
 
 /** {@code /v1/system}, the parts of this node, and {@code /v1/health}, the cluster as this node sees it. */
 public final class SystemResource implements Resource {
-    private final Replica replica;
     private final MemberStates states;
     private final StatusBoard board;
 
-    public SystemResource(Replica replica, MemberStates states, StatusBoard board) {
-        this.replica = replica;
+    public SystemResource(MemberStates states, StatusBoard board) {
         this.states = states;
         this.board = board;
     }
@@ -31,11 +31,13 @@ public final class SystemResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/system", false).on("GET", this::system),
-                Route.of("/v1/health", false).on("GET", this::health));
+                Route.local("/v1/system", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::system),
+                Route.local("/v1/health", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::health));
     }
 
-    private Answer system(Request request, String rest) {
+    private Answer system(ApiRequest request, String rest) {
         request.params(List.of());
         Subsystems now = board.subsystems();
         JsonWriter json = new JsonWriter(256);
@@ -57,10 +59,10 @@ public final class SystemResource implements Resource {
      * {@code critical} when writes through this node are refused, {@code degraded} when a member or a voter is not well, or when they wait, as they do
      * for a second when another node's ZooKeeper has to lead.
      */
-    private Answer health(Request request, String rest) {
+    private Answer health(ApiRequest request, String rest) {
         request.params(List.of());
         Map<String, String> nodes = new TreeMap<>();
-        replica.view().ifPresent(view -> {
+        request.replica().view().ifPresent(view -> {
             try (view) {
                 Members.all(view).forEach(member -> nodes.put(member.node(), states.of(view, member.node())));
             }
@@ -68,7 +70,7 @@ public final class SystemResource implements Resource {
         Optional<VoterCount> voters = states.facts().voters().count();
         boolean well = nodes.values().stream().allMatch(MemberStates.READY::equals)
                 && voters.map(count -> count.missing().isEmpty()).orElse(true);
-        Replica.Status own = replica.status();
+        Replica.Status own = request.replica().status();
         String status = !own.accepting() ? "critical" : own.ready() && well ? "healthy" : "degraded";
         JsonWriter json = new JsonWriter(256);
         json.object().name("status").text(status).name("nodes").array();

@@ -3,17 +3,18 @@ package dev.parley.http.api.cluster;
 import dev.parley.coordination.zookeeper.voters.VoterChange;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.cluster.Voters.ChangeResult;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.store.data.MapView;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
@@ -26,31 +27,32 @@ public final class VoterResource implements Resource {
 
     private static final List<String> TIMEOUT = List.of("timeout");
 
-    private final Replica replica;
     private final NodeFacts facts;
 
-    public VoterResource(Replica replica, NodeFacts facts) {
-        this.replica = replica;
+    public VoterResource(NodeFacts facts) {
         this.facts = facts;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/members/<id>:promote", false).on("POST", this::promote),
-                Route.of("/v1/members/<id>:demote", false).on("POST", this::demote),
-                Route.of("/v1/members/<id>:replace", false).on("POST", this::replace));
+                Route.local("/v1/members/<id>:promote", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("POST", this::promote),
+                Route.local("/v1/members/<id>:demote", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("POST", this::demote),
+                Route.local("/v1/members/<id>:replace", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("POST", this::replace));
     }
 
-    private Answer promote(Request request, String rest) {
+    private Answer promote(ApiRequest request, String rest) {
         return answer(request, request.params(TIMEOUT), VoterChange.promote(MemberResource.id(rest)));
     }
 
-    private Answer demote(Request request, String rest) {
+    private Answer demote(ApiRequest request, String rest) {
         return answer(request, request.params(TIMEOUT), VoterChange.demote(MemberResource.id(rest)));
     }
 
-    private Answer replace(Request request, String rest) {
+    private Answer replace(ApiRequest request, String rest) {
         Params params = request.params(List.of("by", "timeout"));
         String former = MemberResource.id(rest);
         String successor = params.text("by")
@@ -59,7 +61,7 @@ public final class VoterResource implements Resource {
         return answer(request, params, VoterChange.replace(former, successor));
     }
 
-    private Answer answer(Request request, Params params, VoterChange change) {
+    private Answer answer(ApiRequest request, Params params, VoterChange change) {
         apply(request, change, params.timeout());
         return Answer.of(204);
     }
@@ -68,7 +70,7 @@ public final class VoterResource implements Resource {
      * Takes the vote of a member that is being removed. A cluster that still has its founding voters keeps the seat, so that an empty
      * node with the same server id can take it over.
      */
-    void demoteBeforeRemoval(Request request, String node, Duration timeout) {
+    void demoteBeforeRemoval(ApiRequest request, String node, Duration timeout) {
         if (facts.voters().haveChanged() && votes(node)) {
             apply(request, VoterChange.demote(node), timeout);
         }
@@ -78,11 +80,11 @@ public final class VoterResource implements Resource {
         return facts.voters().count().flatMap(count -> count.seatOf(node)).isPresent();
     }
 
-    private void apply(Request request, VoterChange change, Duration timeout) {
+    private void apply(ApiRequest request, VoterChange change, Duration timeout) {
         if (request.hasHeader("Parley-Fence")) {
             throw Problem.header("Parley-Fence", "A change of the voters cannot be fenced.");
         }
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(replica)) {
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             change.promoted().ifPresent(node -> requireMember(read.view(), node));
             // A voter keeps its seat when its registration is removed.
             change.demoted().filter(node -> !votes(node)).ifPresent(node -> requireMember(read.view(), node));

@@ -4,8 +4,10 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.config.DigestReads.Content;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;
@@ -14,7 +16,6 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -34,12 +35,15 @@ import java.util.stream.Stream;
  * layer, and it is the only place that opens secrets for a client.
  */
 public record ApplicationReads(DigestReads reads, SealingKeys keys) {
+    /** The permissions for layers depend on which layers have entries, so they are checked during the read. */
+    public static final RouteRights RIGHTS = RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
+
     /** @param applications weakest first, without the shared one */
     public record Query(List<String> applications, List<String> profiles, boolean opensSecrets) {}
 
     /** @param response renders the layers; it gets them both as they are stored and merged */
     public Answer serve(
-            Request request, Params params, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
+            ApiRequest request, Params params, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
         List<Bytes> prefixes = LayerNames.prefixes(query.applications(), query.profiles()).stream()
                 .map(Bytes::utf8)
                 .toList();
@@ -50,17 +54,20 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
                 .map(application -> range(application + "/"))
                 .toList();
         Answer answer = reads.serve(
-                request, params, ranges, (read, reserveHeap) -> content(read, reserveHeap, prefixes, query, response));
+                request,
+                params,
+                ranges,
+                (read, reserveHeap) -> content(request.caller(), read, reserveHeap, prefixes, query, response));
         return query.opensSecrets() ? answer.header("Cache-Control", "no-store") : answer;
     }
 
     private Content content(
+            Caller caller,
             OpenRead read,
             LongConsumer reserveHeap,
             List<Bytes> prefixes,
             Query query,
             BiFunction<LayerStack, MergedConfig, Answer> response) {
-        Caller caller = Caller.current();
         for (Bytes prefix : prefixes) {
             Need need = Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(prefix));
             if (!caller.may(need) && !isEmpty(read, KeyRange.prefix(prefix))) {

@@ -1,13 +1,16 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WatchedRange;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Cursor;
 import dev.parley.http.message.JsonObject;
@@ -16,7 +19,6 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
@@ -31,7 +33,6 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ConfigAck;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,12 +47,6 @@ public final class ConfigAckResource implements Resource {
     private static final List<String> GET_PARAMETERS = parameters();
     private static final List<String> FIELDS = List.of("client", "path", "prefix", "revision", "status", "reason");
 
-    private final Replica replica;
-
-    public ConfigAckResource(Replica replica) {
-        this.replica = replica;
-    }
-
     private static List<String> parameters() {
         List<String> parameters = new ArrayList<>(List.of("client", "path", "prefix", "status", "limit", "after"));
         parameters.addAll(ReadLevel.PARAMETERS);
@@ -60,17 +55,22 @@ public final class ConfigAckResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/config-acks", true).on("GET", this::list).on("POST", this::report));
+        return List.of(Route.replicated(
+                        "/v1/config-acks",
+                        RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
+                        AuditClass.DATA)
+                .on("GET", this::list)
+                .on("POST", this::report));
     }
 
     // -- reporting ------------------------------------------------------------------------------------------------
 
-    private Answer report(Request request, String rest) {
+    private Answer report(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Command command = JsonObject.read(request, content, ConfigAckResource::command);
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     private static Command command(JsonObject body) {
@@ -119,7 +119,7 @@ public final class ConfigAckResource implements Resource {
 
     // -- who runs what --------------------------------------------------------------------------------------------
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         Params params = request.params(GET_PARAMETERS);
         KeyRange range = params.text("client")
                 .map(client -> {
@@ -127,13 +127,13 @@ public final class ConfigAckResource implements Resource {
                     return ConfigAck.keysOf(client);
                 })
                 .orElse(KeyRange.ALL);
-        Predicate<ConfigAck> wanted = wanted(params);
+        Predicate<ConfigAck> wanted = wanted(request.caller(), params);
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
         Optional<Cursor> after = params.text("after").map(text -> Cursor.decode(text, range, false)
                 .orElseThrow(() -> Problem.parameter("after", "after must be the next of a page of this list.")));
         ReadLevel level = ReadLevel.of(params);
         try (OpenRead read =
-                after.map(cursor -> level.at(cursor.revision())).orElse(level).open(replica)) {
+                after.map(cursor -> level.at(cursor.revision())).orElse(level).open(request.replica())) {
             Page page = new Page(wanted, limit);
             read.scan(
                     Keyspace.CONFIG_ACK,
@@ -152,17 +152,16 @@ public final class ConfigAckResource implements Resource {
             } else {
                 page.json.nothing();
             }
-            Caller.current().markFiltered(page.json, AccessKind.CONFIG);
+            request.caller().markFiltered(page.json, AccessKind.CONFIG);
             return read.mark(Answer.json(200, page.json.end()));
         }
     }
 
     /** Reports about anything that is in the range asked for, also as a part of more. */
-    private static Predicate<ConfigAck> wanted(Params params) {
+    private static Predicate<ConfigAck> wanted(Caller caller, Params params) {
         boolean all = !params.has("path") && !params.has("prefix");
         KeyRange range = all ? KeyRange.ALL : WatchedRange.ofConfig(params).range();
         Optional<Boolean> status = params.text("status").map(ConfigAckResource::status);
-        Caller caller = Caller.current();
         return ack -> ack.scope().range().overlaps(range)
                 && caller.may(Need.of(Verb.READ, AccessKind.CONFIG, ack.scope().range()))
                 && status.map(applied -> applied == ack.applied()).orElse(true);

@@ -1,17 +1,18 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -19,7 +20,6 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.replica.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,20 +30,15 @@ import java.util.TreeMap;
 public final class ConfigAppListResource implements Resource {
     private static final int SEEKS_MAX = 100_000;
 
-    private final Replica replica;
-
-    public ConfigAppListResource(Replica replica) {
-        this.replica = replica;
-    }
-
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/config-apps", true).on("GET", this::list));
+        return List.of(Route.replicated("/v1/config-apps", ApplicationReads.RIGHTS, AuditClass.CONTROL)
+                .on("GET", this::list));
     }
 
-    private Answer list(Request request, String rest) {
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
-            Caller caller = Caller.current();
+    private Answer list(ApiRequest request, String rest) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
+            Caller caller = request.caller();
             Map<String, List<String>> applications = new TreeMap<>();
             for (String layer : layers(read)) {
                 if (caller.may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer))))) {

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
@@ -9,11 +10,11 @@ import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.appconfig.Property;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -33,10 +34,11 @@ public final class ConfigAppResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/config-apps/<application>", true).on("GET", this::get));
+        return List.of(Route.replicated("/v1/config-apps/<application>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         String application = ResourceNames.ofPath(rest);
         Params params = request.params(PARAMETERS);
         List<String> profiles = NameLists.profiles(

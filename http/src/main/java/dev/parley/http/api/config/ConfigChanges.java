@@ -5,15 +5,16 @@ import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -39,33 +40,40 @@ import java.util.function.LongSupplier;
 public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
     static final String DRY_RUN = "dry_run";
 
+    /** A dry run writes nothing. The paths in the body are checked when the body is read. */
+    static final RouteRights RIGHTS = RouteRights.of((request, none) -> {
+        boolean writes =
+                request.changes() && !request.someParams(List.of(DRY_RUN)).flag(DRY_RUN);
+        return List.of(new Need.Somewhere(writes ? Verb.WRITE : Verb.READ, AccessKind.CONFIG));
+    });
+
     /** The change is in force. @param replayed whether an earlier copy of the request had brought it about */
     record Agreed(Agreement.Committed committed, boolean replayed) {}
 
     /** @throws Problem when the change was not, or may not have been, committed */
-    Agreed agree(Request request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
+    Agreed agree(ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
         long start = nanos.getAsLong();
-        requireRights(Verb.WRITE, change);
+        requireRights(request.caller(), Verb.WRITE, change);
         requireValid(change);
         var submission = headers.submission(change.command(), request, content);
-        ConfigProposer.Proposed proposed = proposer.propose(submission, change, start);
+        ConfigProposer.Proposed proposed = proposer.on(request.replica()).propose(submission, change, start);
         if (proposed.agreement() instanceof Agreement.Committed committed) {
             return new Agreed(committed, proposed.replayed());
         }
-        Problem problem = problem(proposed.agreement(), asked(change.command()));
+        Problem problem = problem(proposed.agreement(), asked(request.caller(), change.command()));
         throw proposed.replayed() ? problem.withHeader(Outcomes.REPLAY, "true") : problem;
     }
 
     /** Checks a change against the newest state and this node's validators, without proposing it. */
-    Answer dryRun(Replica replica, ConfigProposer.Request change) {
-        requireRights(Verb.READ, change);
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(replica)) {
+    Answer dryRun(ApiRequest request, ConfigProposer.Request change) {
+        requireRights(request.caller(), Verb.READ, change);
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
             if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
                 throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
             }
             requireValid(change);
             if (change.refusal(read.view(), read.revision()).orElse(null) instanceof Outcome.Refused why) {
-                throw Outcomes.problem(why, read.revision(), asked(change.command()));
+                throw Outcomes.problem(why, read.revision(), asked(request.caller(), change.command()));
             }
             JsonWriter json = new JsonWriter(512).object();
             paths(json, change.changes());
@@ -74,8 +82,7 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
     }
 
     /** This comes before the values are checked, because what is wrong with them reveals the schema. */
-    private static void requireRights(Verb verb, ConfigProposer.Request change) {
-        Caller caller = Caller.current();
+    private static void requireRights(Caller caller, Verb verb, ConfigProposer.Request change) {
         change.changes().forEach(wanted -> caller.require(Need.of(verb, AccessKind.CONFIG, wanted.path())));
         change.unchanged().stream()
                 .flatMap(condition -> condition.ranges().stream())
@@ -97,8 +104,7 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
     }
 
     /** A command of the caller that another path can be in the way of. */
-    static Outcomes.Asked asked(Command command) {
-        Caller caller = Caller.current();
+    static Outcomes.Asked asked(Caller caller, Command command) {
         return Outcomes.Asked.of(command).byReaderOf(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
     }
 

@@ -1,23 +1,25 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.answer.Compaction;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.config.ArchivedHistory;
 import dev.parley.store.config.ConfigHistoryItem;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.proof.RevisionGap;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,25 +32,20 @@ public final class ConfigHistoryResource implements Resource {
     /** Revisions looked at for one page; then the client goes on from there. */
     private static final int REVISIONS_PER_PAGE_MAX = 100_000;
 
-    private final Replica replica;
-
-    public ConfigHistoryResource(Replica replica) {
-        this.replica = replica;
-    }
-
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/config-history", true).on("GET", this::get));
+        return List.of(Route.replicated("/v1/config-history", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         List<String> known = new ArrayList<>(WatchedRange.CONFIG_PARAMETERS);
         known.addAll(List.of("limit", "before", "consistency", "min_revision", "timeout"));
         Params params = request.params(known);
         KeyRange range = WatchedRange.ofConfig(params).range();
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
         long before = params.number("before", 1, Numbers.MAX).orElse(Numbers.MAX);
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             return read.mark(Answer.json(200, page(read, range, limit, before)));
         }
     }

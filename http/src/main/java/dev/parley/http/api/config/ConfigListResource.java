@@ -1,23 +1,25 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.config.DigestReads.Content;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.replica.Replica;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,26 +30,26 @@ import java.util.function.Supplier;
 
 /** {@code /v1/config} and {@code /v1/config-diff}: all entries with a prefix, and what differs between two revisions. */
 public final class ConfigListResource implements Resource {
-    private final Replica replica;
     private final DigestReads reads;
 
-    public ConfigListResource(Replica replica, DigestReads reads) {
-        this.replica = replica;
+    public ConfigListResource(DigestReads reads) {
         this.reads = reads;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/config", true).on("GET", this::list),
-                Route.of("/v1/config-diff", true).on("GET", this::diff));
+                Route.replicated("/v1/config", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                        .on("GET", this::list),
+                Route.replicated("/v1/config-diff", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                        .on("GET", this::diff));
     }
 
     private static KeyRange prefix(Params params) {
         return KeyRange.prefix(params.bound("prefix").orElse(Bytes.EMPTY));
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         List<String> known = new ArrayList<>(ReadLevel.PARAMETERS);
         known.addAll(List.of("prefix", "as", "relative", ConfigClients.PARAMETER));
         Params params = request.params(known);
@@ -97,10 +99,10 @@ public final class ConfigListResource implements Resource {
 
     // -- differences ----------------------------------------------------------------------------------------------
 
-    private Answer diff(Request request, String rest) {
+    private Answer diff(ApiRequest request, String rest) {
         Params params = request.params(List.of("prefix", "from", "to", "consistency", "min_revision", "timeout"));
         KeyRange range = prefix(params);
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             long from = params.number("from", 0, Numbers.MAX)
                     .orElseThrow(() -> Problem.parameter("from", "from is missing."));
             long to = params.number("to", 0, Numbers.MAX).orElse(read.revision());

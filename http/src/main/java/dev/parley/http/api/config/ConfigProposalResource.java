@@ -2,23 +2,23 @@ package dev.parley.http.api.config;
 
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Outcome;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
@@ -27,24 +27,23 @@ import java.util.Optional;
 
 /** {@code /v1/config-proposals/<id>}: who voted how on a change of the configuration, and what came of it. */
 public final class ConfigProposalResource implements Resource {
-    private final Replica replica;
-
-    public ConfigProposalResource(Replica replica) {
-        this.replica = replica;
-    }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/config-proposals/<id>", true).on("GET", this::get));
+        return List.of(Route.replicated(
+                        "/v1/config-proposals/<id>",
+                        RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
+                        AuditClass.CONTROL)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         long id = Numbers.parse(rest).orElse(Numbers.MAX);
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             // A refusal would tell of paths that the caller may not read.
             Optional<ConfigProposal> proposal = ConfigProposals.recall(read.view(), id)
-                    .filter(found -> found.changes().stream().allMatch(change -> Caller.current()
+                    .filter(found -> found.changes().stream().allMatch(change -> request.caller()
                             .may(Need.of(Verb.READ, AccessKind.CONFIG, change.path()))));
             if (proposal.isEmpty()) {
                 throw read.mark(Problem.of(

@@ -2,12 +2,15 @@ package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
@@ -15,7 +18,6 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -26,7 +28,6 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
@@ -43,22 +44,22 @@ public final class ConfigReleaseResource implements Resource {
                     ConfigResource.WRITE_PARAMETERS.stream(), Stream.of(ConfigChanges.DRY_RUN))
             .toList();
 
-    private final Replica replica;
     private final ConfigChanges agreements;
 
-    public ConfigReleaseResource(Replica replica, ConfigChanges agreements) {
-        this.replica = replica;
+    public ConfigReleaseResource(ConfigChanges agreements) {
         this.agreements = agreements;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.ofConditional("/v1/config-releases").on("POST", this::release),
-                Route.ofConditional("/v1/config-rollbacks").on("POST", this::rollBack));
+                Route.conditional("/v1/config-releases", ConfigChanges.RIGHTS, AuditClass.CONTROL)
+                        .on("POST", this::release),
+                Route.conditional("/v1/config-rollbacks", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
+                        .on("POST", this::rollBack));
     }
 
-    private Answer release(Request request, String rest) {
+    private Answer release(ApiRequest request, String rest) {
         Params params = request.params(RELEASE_PARAMETERS);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -67,14 +68,14 @@ public final class ConfigReleaseResource implements Resource {
             return ReleaseBody.read(request, body);
         });
         if (params.flag(ConfigChanges.DRY_RUN)) {
-            return agreements.dryRun(replica, release.proposal(request, params, Optional.empty()));
+            return agreements.dryRun(request, release.proposal(request, params, Optional.empty()));
         }
         return agree(request, params, companions, content, release, release.changes());
     }
 
     /** @param told those that the answer names */
     private Answer agree(
-            Request request,
+            ApiRequest request,
             Params params,
             WriteHeaders companions,
             Bytes content,
@@ -105,16 +106,16 @@ public final class ConfigReleaseResource implements Resource {
         }
     }
 
-    private Answer rollBack(Request request, String rest) {
+    private Answer rollBack(ApiRequest request, String rest) {
         Params params = request.params(ConfigResource.WRITE_PARAMETERS);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Rollback back = JsonObject.read(request, content, Rollback::of);
-        Caller.current().require(Need.of(Verb.WRITE, AccessKind.CONFIG, back.range()));
+        request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, back.range()));
         ReadLevel level = new ReadLevel(false, 0, Optional.empty(), params.timeout());
         List<ConfigChange> changes;
         long newest;
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             newest = read.revision();
             changes = proposedBefore(read, companions.idempotency(request, content))
                     .orElseGet(() -> differences(read, back.range(), back.revision()));
@@ -126,7 +127,7 @@ public final class ConfigReleaseResource implements Resource {
             json.name("revision").number(newest).end();
             return Answer.json(200, json).revision(newest);
         }
-        Caller caller = Caller.current();
+        Caller caller = request.caller();
         List<ConfigChange> told = changes.stream()
                 .filter(change -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, change.path())))
                 .toList();

@@ -4,13 +4,16 @@ import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.AppliedBy;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.LongPoll;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonReader;
@@ -22,7 +25,7 @@ import dev.parley.http.message.Percent;
 import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;
 import dev.parley.store.data.Bytes;
@@ -64,7 +67,7 @@ public final class ConfigResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.ofConditional("/v1/config/<path>")
+        return List.of(Route.conditional("/v1/config/<path>", RouteRights.key(AccessKind.CONFIG), AuditClass.CONTROL)
                 .on("GET", this::get)
                 .on("PUT", this::put)
                 .on("DELETE", this::delete));
@@ -72,11 +75,11 @@ public final class ConfigResource implements Resource {
 
     // -- reading --------------------------------------------------------------------------------------------------
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Key path = PathKeys.ofPath(rest);
         Params params = request.params(READ_PARAMETERS);
         ReadLevel level = ReadLevel.of(params);
-        Replica seen = clients.seenBy(request, params, replica);
+        Replica seen = clients.seenBy(request, params, request.replica());
         Conditions conditions = Conditions.of(request);
         Optional<Duration> wait = Preferences.wait(request);
         if (wait.isEmpty() || !conditions.hasIfNoneMatch() || level.revision().isPresent()) {
@@ -106,7 +109,7 @@ public final class ConfigResource implements Resource {
 
     // -- writing --------------------------------------------------------------------------------------------------
 
-    private Answer put(Request request, String rest) {
+    private Answer put(ApiRequest request, String rest) {
         Key path = PathKeys.ofPath(rest);
         Params params = request.params(PATH_PARAMETERS);
         Conditions conditions = Conditions.of(request);
@@ -129,7 +132,7 @@ public final class ConfigResource implements Resource {
                 : answer;
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         Key path = PathKeys.ofPath(rest);
         Params params = request.params(PATH_PARAMETERS);
         Conditions conditions = Conditions.of(request);

@@ -3,19 +3,21 @@ package dev.parley.http.api.config;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -24,7 +26,6 @@ import dev.parley.store.command.RolloutCommand.SteerRollout;
 import dev.parley.store.command.RolloutCommand.Wish;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Rollout;
@@ -39,30 +40,47 @@ import java.util.function.Predicate;
 public final class ConfigRolloutResource implements Resource {
     private static final int CLIENTS_DEFAULT = 100;
 
-    private final Replica replica;
     private final ConfigChanges agreements;
 
-    public ConfigRolloutResource(Replica replica, ConfigChanges agreements) {
-        this.replica = replica;
+    public ConfigRolloutResource(ConfigChanges agreements) {
         this.agreements = agreements;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/config-rollouts/<id>:pause", true).on("POST", steer(Wish.PAUSE)),
-                Route.of("/v1/config-rollouts/<id>:continue", true).on("POST", steer(Wish.CONTINUE)),
-                Route.of("/v1/config-rollouts/<id>:finish", true).on("POST", steer(Wish.FINISH)),
-                Route.of("/v1/config-rollouts/<id>:abort", true).on("POST", steer(Wish.ABORT)),
-                Route.of("/v1/config-rollouts/<id>", true).on("GET", this::get),
-                Route.ofConditional("/v1/config-rollouts").on("GET", this::list).on("POST", this::begin));
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:pause",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .on("POST", steer(Wish.PAUSE)),
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:continue",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .on("POST", steer(Wish.CONTINUE)),
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:finish",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .on("POST", steer(Wish.FINISH)),
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:abort",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .on("POST", steer(Wish.ABORT)),
+                Route.replicated("/v1/config-rollouts/<id>", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
+                        .on("GET", this::get),
+                Route.conditional("/v1/config-rollouts", ConfigChanges.RIGHTS, AuditClass.CONTROL)
+                        .on("GET", this::list)
+                        .on("POST", this::begin));
     }
 
     // -- beginning ------------------------------------------------------------------------------------------------
 
     private record Begin(ReleaseBody release, RolloutPlan plan) {}
 
-    private Answer begin(Request request, String rest) {
+    private Answer begin(ApiRequest request, String rest) {
         Params params = request.params(List.of("quorum", "timeout", ConfigChanges.DRY_RUN));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -72,12 +90,12 @@ public final class ConfigRolloutResource implements Resource {
         });
         var change = begin.release().proposal(request, params, Optional.of(begin.plan()));
         if (params.flag(ConfigChanges.DRY_RUN)) {
-            return agreements.dryRun(replica, change);
+            return agreements.dryRun(request, change);
         }
         Agreed agreed = agreements.agree(request, companions, content, change);
         String id = ConfigJson.id(agreed.committed().proposal());
-        try (OpenRead read = newest(agreed.committed().revision(), params)) {
-            Answer answer = Answer.json(201, changed(read, id, params))
+        try (OpenRead read = newest(request, agreed.committed().revision(), params)) {
+            Answer answer = Answer.json(201, changed(request.caller(), read, id, params))
                     .revision(read.revision())
                     .header("Location", "/v1/config-rollouts/" + id);
             return agreed.replayed() ? answer.header(Outcomes.REPLAY, "true") : answer;
@@ -88,8 +106,8 @@ public final class ConfigRolloutResource implements Resource {
         return Outcomes.isReplay(result) ? answer.header(Outcomes.REPLAY, "true") : answer;
     }
 
-    private OpenRead newest(long revisionMin, Params params) {
-        return new ReadLevel(true, revisionMin, Optional.empty(), params.timeout()).open(replica);
+    private OpenRead newest(ApiRequest request, long revisionMin, Params params) {
+        return new ReadLevel(true, revisionMin, Optional.empty(), params.timeout()).open(request.replica());
     }
 
     // -- steering -------------------------------------------------------------------------------------------------
@@ -100,16 +118,20 @@ public final class ConfigRolloutResource implements Resource {
             SteerRollout steer =
                     new SteerRollout(Numbers.parse(rest).orElse(Numbers.MAX), wish, ConfigResource.comment(params));
             WriteHeaders companions = WriteHeaders.of(request);
-            Result result = replica.submit(companions.submission(steer, request, Bytes.EMPTY), params.timeout());
+            Result result =
+                    request.replica().submit(companions.submission(steer, request, Bytes.EMPTY), params.timeout());
             if (result instanceof Result.Decided(Outcome.Denied denied, long at)) {
-                try (OpenRead read = newest(at, params)) {
-                    find(read, rest); // throws when the refusal would tell of paths that the caller may not read
+                try (OpenRead read = newest(request, at, params)) {
+                    find(
+                            request.caller(),
+                            read,
+                            rest); // throws when the refusal would tell of paths that the caller may not read
                 }
             }
             Outcomes.answer(result, Outcomes.Asked.of(steer)); // throws when it is refused
             long revision = result instanceof Result.Decided decided ? decided.revision() : 0;
-            try (OpenRead read = newest(revision, params)) {
-                Answer answer = Answer.json(200, changed(read, rest, params));
+            try (OpenRead read = newest(request, revision, params)) {
+                Answer answer = Answer.json(200, changed(request.caller(), read, rest, params));
                 return marked(answer.revision(read.revision()), result);
             }
         };
@@ -117,15 +139,14 @@ public final class ConfigRolloutResource implements Resource {
 
     // -- reading --------------------------------------------------------------------------------------------------
 
-    private static boolean mayRead(Rollout rollout) {
-        return rollout.paths().stream()
-                .allMatch(path -> Caller.current().may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
+    private static boolean mayRead(Caller caller, Rollout rollout) {
+        return rollout.paths().stream().allMatch(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
     }
 
     /** What the caller has begun or steered. Without the right to read the paths, it is told how far it is, and no values. */
-    private static JsonWriter changed(OpenRead read, String id, Params params) {
+    private static JsonWriter changed(Caller caller, OpenRead read, String id, Params params) {
         Rollout rollout = find(read, id, found -> true);
-        if (mayRead(rollout)) {
+        if (mayRead(caller, rollout)) {
             return details(read, rollout, params);
         }
         JsonWriter json = new JsonWriter(1 << 10).object();
@@ -134,8 +155,8 @@ public final class ConfigRolloutResource implements Resource {
     }
 
     /** A refusal would tell of paths that the caller may not read. */
-    private static Rollout find(OpenRead read, String id) {
-        return find(read, id, ConfigRolloutResource::mayRead);
+    private static Rollout find(Caller caller, OpenRead read, String id) {
+        return find(read, id, rollout -> mayRead(caller, rollout));
     }
 
     private static Rollout find(OpenRead read, String id, Predicate<Rollout> isSeen) {
@@ -146,12 +167,12 @@ public final class ConfigRolloutResource implements Resource {
                         Outcomes.problem(new Outcome.RolloutUnknown(number), read.revision(), Outcomes.Asked.NOTHING)));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         List<String> known = new ArrayList<>(ReadLevel.NEWEST);
         known.addAll(List.of("status", "limit"));
         Params params = request.params(known);
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
-            return read.mark(Answer.json(200, details(read, find(read, rest), params)));
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            return read.mark(Answer.json(200, details(read, find(request.caller(), read, rest), params)));
         }
     }
 
@@ -185,20 +206,20 @@ public final class ConfigRolloutResource implements Resource {
         throw Problem.parameter("status", "status must be applied, rejected or silent.");
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("revision").number(read.revision()).name("items").array();
             Rollouts.visit(read.view(), read.revision(), rollout -> {
-                if (mayRead(rollout)) {
+                if (mayRead(request.caller(), rollout)) {
                     json.object();
                     RolloutJson.summary(json, read.view(), rollout);
                     json.end();
                 }
                 return true;
             });
-            Caller.current().markFiltered(json.endArray(), AccessKind.CONFIG);
+            request.caller().markFiltered(json.endArray(), AccessKind.CONFIG);
             return read.mark(Answer.json(200, json.end()));
         }
     }

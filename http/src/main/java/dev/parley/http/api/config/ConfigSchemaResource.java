@@ -2,12 +2,15 @@ package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonReader;
@@ -16,7 +19,6 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -29,7 +31,6 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigSchemas;
@@ -41,14 +42,17 @@ import java.util.function.LongSupplier;
 
 /** {@code /v1/config-schemas/<prefix>}: by which JSON Schema the members judge values. */
 public final class ConfigSchemaResource implements Resource {
+    private static final RouteRights PREFIX_RIGHTS = RouteRights.of((request, prefix) -> List.of(Need.of(
+            RouteRights.adminVerb(request),
+            AccessKind.CONFIG,
+            KeyRange.prefix(PathKeys.ofPath(prefix).bytes()))));
+
     private static final int PATHS_TOLD_MAX = 100;
 
-    private final Replica replica;
     private final ConfigChecker judge;
     private final LongSupplier nanos;
 
-    public ConfigSchemaResource(Replica replica, ConfigChecker judge, LongSupplier nanos) {
-        this.replica = replica;
+    public ConfigSchemaResource(ConfigChecker judge, LongSupplier nanos) {
         this.judge = judge;
         this.nanos = nanos;
     }
@@ -56,19 +60,23 @@ public final class ConfigSchemaResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/config-schemas", true).on("GET", this::list),
-                Route.ofConditional("/v1/config-schemas/<prefix>")
+                Route.replicated(
+                                "/v1/config-schemas",
+                                RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
+                                AuditClass.CONTROL)
+                        .on("GET", this::list),
+                Route.conditional("/v1/config-schemas/<prefix>", PREFIX_RIGHTS, AuditClass.CONTROL)
                         .on("GET", this::get)
                         .on("PUT", this::put)
                         .on("DELETE", this::delete));
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(512);
             json.object().name("revision").number(read.revision()).name("items").array();
-            Caller caller = Caller.current();
+            Caller caller = request.caller();
             ConfigSchemas.all(read.view(), read.revision()).stream()
                     .filter(schema -> caller.may(Need.of(
                             Verb.READ,
@@ -86,11 +94,11 @@ public final class ConfigSchemaResource implements Resource {
         }
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Key prefix = PathKeys.ofPath(rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             Optional<Version.Live> schema = read.get(Keyspace.CONFIG_SCHEMA, prefix);
             read.require(conditions, schema.map(Version.Live::modRevision).orElse(0L));
             if (schema.isEmpty()) {
@@ -104,7 +112,7 @@ public final class ConfigSchemaResource implements Resource {
     }
 
     /** Judged here, stored only if what was judged is still what is there; otherwise judged again. */
-    private Answer put(Request request, String rest) {
+    private Answer put(ApiRequest request, String rest) {
         Key prefix = PathKeys.ofPath(rest);
         Params params = request.params(List.of("force", "timeout"));
         boolean force = params.flag("force");
@@ -122,20 +130,20 @@ public final class ConfigSchemaResource implements Resource {
         });
         for (long attempt = 0; ; attempt++) {
             Duration left = Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
-            long judged = force ? 0 : judge(prefix, schema, left);
+            long judged = force ? 0 : judge(request, prefix, schema, left);
             Command command = conditions.before(new ConfigCommand.PutSchema(prefix, schema, judged));
-            Result result = replica.submit(companions.part(command, request, content, attempt), left);
+            Result result = request.replica().submit(companions.part(command, request, content, attempt), left);
             boolean again = Outcomes.first(result) instanceof Result.Decided(Outcome.Superseded changed, long at)
                     && deadline - nanos.getAsLong() > 0;
             if (!again) {
-                return Outcomes.answer(result, ConfigChanges.asked(command));
+                return Outcomes.answer(result, ConfigChanges.asked(request.caller(), command));
             }
         }
     }
 
     /** @return the revision as of which every value holds */
-    private long judge(Key prefix, Bytes schema, Duration timeout) {
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(replica)) {
+    private long judge(ApiRequest request, Key prefix, Bytes schema, Duration timeout) {
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             List<Key> violating = new ArrayList<>();
             read.scan(Keyspace.CONFIG, KeyRange.prefix(prefix.bytes()), false, (path, live) -> {
                 if (!judge.faultsBy(schema, path, ConfigEntry.of(live).json()).isEmpty()) {
@@ -149,7 +157,7 @@ public final class ConfigSchemaResource implements Resource {
                                 "Values that are there violate the schema; force=true attaches it all the same.")
                         .with(json -> {
                             json.name("paths").array();
-                            Caller caller = Caller.current();
+                            Caller caller = request.caller();
                             violating.stream()
                                     .filter(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)))
                                     .forEach(path -> json.text(path.toString()));
@@ -160,11 +168,11 @@ public final class ConfigSchemaResource implements Resource {
         }
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         Key prefix = PathKeys.ofPath(rest);
         Duration timeout = request.onlyTimeout();
         Command command = Conditions.of(request).before(new ConfigCommand.DeleteSchema(prefix));
         WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 }

@@ -4,12 +4,14 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
@@ -35,27 +37,26 @@ public final class ConfigSealResource implements Resource {
 
     private record Secret(String layer, String value) {}
 
-    private final Replica replica;
     private final SealingKeys keys;
     private final RandomGenerator nonces;
 
     /** @param nonces cryptographically strong */
-    public ConfigSealResource(Replica replica, SealingKeys keys, RandomGenerator nonces) {
-        this.replica = replica;
+    public ConfigSealResource(SealingKeys keys, RandomGenerator nonces) {
         this.keys = keys;
         this.nonces = nonces;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/config-seals", false).on("POST", this::seal));
+        return List.of(Route.local("/v1/config-seals", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
+                .on("POST", this::seal));
     }
 
-    private Answer seal(Request request, String rest) {
+    private Answer seal(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         Secret secret = parse(request);
-        Caller.current().require(Need.of(Verb.WRITE, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(secret.layer()))));
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(replica)) {
+        request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(secret.layer()))));
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
                 throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
             }

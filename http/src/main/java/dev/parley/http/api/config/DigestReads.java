@@ -2,6 +2,7 @@ package dev.parley.http.api.config;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.LongPoll;
 import dev.parley.http.api.resource.OpenRead;
@@ -30,7 +31,7 @@ import java.util.function.Supplier;
  * Serves reads of many entries, with a long poll. Their {@code ETag} is a digest of the entries as the client sees them. The highest revision
  * of the entries could not serve as a tag, because it does not rise when an entry is deleted.
  */
-public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clients) {
+public record DigestReads(LongPoll longPoll, ConfigClients clients) {
     private static final int DIGEST_DIGITS = 32;
 
     /**
@@ -49,9 +50,9 @@ public record DigestReads(Replica replica, LongPoll longPoll, ConfigClients clie
     }
 
     /** @param ranges the paths whose change can alter the content */
-    Answer serve(Request request, Params params, List<KeyRange> ranges, ContentReader content) {
+    Answer serve(ApiRequest request, Params params, List<KeyRange> ranges, ContentReader content) {
         ReadLevel level = ReadLevel.of(params);
-        Replica seen = clients.seenBy(request, params, replica);
+        Replica seen = clients.seenBy(request, params, request.replica());
         Function<OpenRead, Answer> evaluate = read -> evaluate(request, read, content);
         Optional<Duration> wait = Preferences.wait(request);
         if (wait.isPresent()

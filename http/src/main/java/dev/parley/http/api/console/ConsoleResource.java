@@ -1,7 +1,10 @@
 package dev.parley.http.api.console;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.AcceptedTypes;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
@@ -28,16 +31,20 @@ public final class ConsoleResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/", false).on("GET", (request, rest) -> toConsole()),
-                Route.of("/console", false).on("GET", (request, rest) -> toConsole()),
-                Route.of("/console/<path>", false).on("GET", this::get));
+                Route.local("/", RouteRights.PUBLIC, AuditClass.CONTROL)
+                        .onlyFor(ConsoleResource::isWantedBy)
+                        .on("GET", (request, rest) -> toConsole()),
+                Route.local("/console", RouteRights.PUBLIC, AuditClass.CONTROL)
+                        .on("GET", (request, rest) -> toConsole()),
+                Route.local("/console/<path>", RouteRights.PUBLIC, AuditClass.CONTROL)
+                        .on("GET", this::get));
     }
 
     /**
      * Whether the client is a browser that shows a page, and not one that looks for the API. Only the former is led from {@code /} to the
      * console.
      */
-    public static boolean isWantedBy(Request request) {
+    private static boolean isWantedBy(Request request) {
         return !request.changes() && new AcceptedTypes(request.headerLines("Accept")).prefers("text/html", Answer.JSON);
     }
 
@@ -46,7 +53,7 @@ public final class ConsoleResource implements Resource {
         return Answer.of(302).header("Location", "console/").header("Vary", "Accept");
     }
 
-    private Answer get(Request request, String path) {
+    private Answer get(ApiRequest request, String path) {
         String name = VIEW.matcher(path).matches() ? "index.html" : path;
         return file(name)
                 .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROUTE, "The console has no file " + path + "."))

@@ -3,9 +3,13 @@ package dev.parley.http.api.gossip;
 import dev.parley.coordination.gossip.channel.ChannelMessage;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.coordination.gossip.channel.Position;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.EventWriter;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
@@ -15,6 +19,7 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import java.io.IOException;
@@ -40,12 +45,13 @@ public final class ChannelResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.ofEvents("/v1/channels/<id>/messages", false)
+        return List.of(Route.local("/v1/channels/<id>/messages", RouteRights.named(AccessKind.CHANNEL), AuditClass.DATA)
+                .withEvents()
                 .on("POST", this::publish)
                 .on("GET", this::get));
     }
 
-    private Answer publish(Request request, String rest) {
+    private Answer publish(ApiRequest request, String rest) {
         String topic = ResourceNames.ofPath(rest);
         request.params(List.of());
         Bytes data = JsonObject.data(request, Channels.DATA_BYTES_MAX);
@@ -56,7 +62,7 @@ public final class ChannelResource implements Resource {
         return Answer.json(202, json.object().name("id").text(message.id()).end());
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         String topic = ResourceNames.ofPath(rest);
         Params params = request.params(List.of("after", "limit"));
         int limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX)
@@ -64,13 +70,13 @@ public final class ChannelResource implements Resource {
                 .intValue();
         Optional<Position> after = after(request, params);
         if (!EventWriter.isWantedBy(request)) {
-            return page(topic, channels.read(topic, after.orElse(Position.START), limit));
+            return page(request.caller(), topic, channels.read(topic, after.orElse(Position.START), limit));
         }
         if (params.has("limit")) {
             throw Problem.parameter("limit", "limit is for a list, not for a stream.");
         }
         Position from = after.orElseGet(() -> channels.newest(topic));
-        return EventWriter.answer(new Stream(topic, from));
+        return EventWriter.answer(new Stream(request.caller(), topic, from));
     }
 
     private static Optional<Position> after(Request request, Params params) {
@@ -84,10 +90,10 @@ public final class ChannelResource implements Resource {
     }
 
     /** Whether the client prefers a stream; without a word from it the answer is JSON. */
-    private static Answer page(String topic, Channels.Page page) {
+    private static Answer page(Caller caller, String topic, Channels.Page page) {
         JsonWriter json = new JsonWriter(4 << 10);
         json.object().name("messages").array();
-        page.messages().forEach(message -> ConfigNews.seen(topic, message.data())
+        page.messages().forEach(message -> ConfigNews.seen(caller, topic, message.data())
                 .ifPresent(data -> write(json, message, data)));
         json.endArray().name("next").text(page.next().text());
         return Answer.json(200, json.end());
@@ -102,10 +108,12 @@ public final class ChannelResource implements Resource {
 
     /** Messages as they come; the id of each is the position behind it. */
     private final class Stream implements Answer.Stream {
+        private final Caller caller;
         private final String topic;
         private Position position;
 
-        Stream(String topic, Position position) {
+        Stream(Caller caller, String topic, Position position) {
+            this.caller = caller;
             this.topic = topic;
             this.position = position;
         }
@@ -117,7 +125,7 @@ public final class ChannelResource implements Resource {
                 Channels.Page page = channels.await(topic, position, LIMIT_DEFAULT, EventWriter.SLICE);
                 for (ChannelMessage message : page.messages()) {
                     position = position.with(message);
-                    Optional<Bytes> data = ConfigNews.seen(topic, message.data());
+                    Optional<Bytes> data = ConfigNews.seen(caller, topic, message.data());
                     if (data.isPresent()) {
                         writer.event("", position.text(), json -> write(json, message, data.get()));
                     }

@@ -1,9 +1,11 @@
 package dev.parley.http.api.gossip;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Request;
 import dev.parley.store.merkle.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,10 +45,11 @@ public final class ChatPage implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/chat", false).on("GET", this::get));
+        return List.of(
+                Route.local("/chat", RouteRights.PUBLIC, AuditClass.CONTROL).on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         request.params(List.of("room", "user"));
         return Answer.of(200)
                 .header("Content-Security-Policy", policy)

@@ -3,17 +3,19 @@ package dev.parley.http.api.gossip;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.chat.Chat.Reading;
 import dev.parley.coordination.gossip.chat.ChatPosition;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.EventWriter;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
@@ -47,20 +49,25 @@ public final class ChatResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/chat/rooms", false).on("GET", this::rooms),
-                Route.of("/v1/chat/rooms/<id>/messages", false)
+                Route.local("/v1/chat/rooms", RouteRights.some(AccessKind.CHAT), AuditClass.DATA)
+                        .on("GET", this::rooms),
+                Route.local("/v1/chat/rooms/<id>/messages", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
                         .on("GET", this::messages)
                         .on("POST", this::post),
-                Route.ofEvents("/v1/chat/rooms/<id>/events", false).on("GET", this::events),
-                Route.of("/v1/chat/rooms/<id>/presence", false).on("GET", this::presence),
-                Route.of("/v1/chat/rooms/<id>/ws", false).on("GET", this::socket));
+                Route.local("/v1/chat/rooms/<id>/events", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
+                        .withEvents()
+                        .on("GET", this::events),
+                Route.local("/v1/chat/rooms/<id>/presence", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
+                        .on("GET", this::presence),
+                Route.local("/v1/chat/rooms/<id>/ws", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
+                        .on("GET", this::socket));
     }
 
-    private Answer rooms(Request request, String rest) {
+    private Answer rooms(ApiRequest request, String rest) {
         request.params(List.of());
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("rooms").array();
-        Caller caller = Caller.current();
+        Caller caller = request.caller();
         chat.rooms().stream()
                 .filter(info -> caller.sees(AccessKind.CHAT, info.room()))
                 .forEach(info -> ChatJson.room(json, info));
@@ -68,7 +75,7 @@ public final class ChatResource implements Resource {
         return Answer.json(200, json.end());
     }
 
-    private Answer messages(Request request, String rest) {
+    private Answer messages(ApiRequest request, String rest) {
         String room = ResourceNames.ofPath(rest);
         Params params = request.params(List.of("limit", "before", "after"));
         int limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX)
@@ -109,7 +116,7 @@ public final class ChatResource implements Resource {
         }
     }
 
-    private Answer post(Request request, String rest) {
+    private Answer post(ApiRequest request, String rest) {
         String room = ResourceNames.ofPath(rest);
         Params params = request.params(List.of("acks", "timeout"));
         Chat.Acks acks = acks(params);
@@ -139,7 +146,7 @@ public final class ChatResource implements Resource {
         };
     }
 
-    private Answer presence(Request request, String rest) {
+    private Answer presence(ApiRequest request, String rest) {
         String room = ResourceNames.ofPath(rest);
         request.params(List.of());
         JsonWriter json = new JsonWriter(1 << 10);
@@ -155,17 +162,17 @@ public final class ChatResource implements Resource {
         return Answer.json(200, json.endArray().end());
     }
 
-    private Answer socket(Request request, String rest) {
+    private Answer socket(ApiRequest request, String rest) {
         String room = ResourceNames.ofPath(rest);
         Params params = request.params(List.of("user", "after"));
         String user = params.text("user").orElse(GUEST);
         ChatMessage.ruleBrokenByUser(user).ifPresent(rule -> {
             throw Problem.parameter("user", rule);
         });
-        return Answer.socket(request, new ChatSocket(desk, room, user, after(params), request.id()));
+        return Answer.socket(request, new ChatSocket(desk, request.caller(), room, user, after(params), request.id()));
     }
 
-    private Answer events(Request request, String rest) {
+    private Answer events(ApiRequest request, String rest) {
         String room = ResourceNames.ofPath(rest);
         Params params = request.params(List.of("after"));
         Optional<ChatPosition> after = request.header("Last-Event-ID")

@@ -43,6 +43,7 @@ final class ChatSocket implements WebSocketHandler {
     private static final int TOO_FAST = 4029;
 
     private final ChatService desk;
+    private final Caller caller;
     private final String room;
     private final String user;
     private final Optional<ChatPosition> after;
@@ -58,9 +59,11 @@ final class ChatSocket implements WebSocketHandler {
     private volatile long heardNanos;
 
     /** @param requestId of the handshake */
-    ChatSocket(ChatService desk, String room, String user, Optional<ChatPosition> after, String requestId) {
+    ChatSocket(
+            ChatService desk, Caller caller, String room, String user, Optional<ChatPosition> after, String requestId) {
         this.requestId = requestId;
         this.desk = desk;
+        this.caller = caller;
         this.room = room;
         this.user = user;
         this.after = after;
@@ -186,7 +189,7 @@ final class ChatSocket implements WebSocketHandler {
         }
         ChatFrame read;
         try {
-            Caller.current().require(Need.of(Verb.WRITE, AccessKind.CHAT, room));
+            caller.require(Need.of(Verb.WRITE, AccessKind.CHAT, room));
             read = ChatFrame.read(frame);
         } catch (Problem problem) {
             error(problem, Optional.empty());

@@ -23,9 +23,8 @@ final class ConfigNews {
 
     private ConfigNews() {}
 
-    /** The part of a message that the current caller may see; empty when there is none. */
-    static Optional<Bytes> seen(String channel, Bytes data) {
-        Caller caller = Caller.current();
+    /** The part of a message that the caller may see; empty when there is none. */
+    static Optional<Bytes> seen(Caller caller, String channel, Bytes data) {
         if (!CHANNELS.contains(channel) || caller.may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL))) {
             return Optional.of(data);
         }

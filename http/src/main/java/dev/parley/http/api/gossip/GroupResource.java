@@ -3,24 +3,25 @@ package dev.parley.http.api.gossip;
 import dev.parley.coordination.gossip.group.GroupEvent;
 import dev.parley.coordination.gossip.group.GroupMember;
 import dev.parley.coordination.gossip.group.Groups;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.EventWriter;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import java.io.IOException;
@@ -43,14 +44,12 @@ public final class GroupResource implements Resource {
     private static final int UNREAD_MAX = 1_000;
 
     private final Groups groups;
-    private final Replica replica;
     private final LongSupplier nanos;
     private final BooleanSupplier stopping;
 
     /** @param replica knows whether all nodes know whose members are */
-    public GroupResource(Groups groups, Replica replica, LongSupplier nanos, BooleanSupplier stopping) {
+    public GroupResource(Groups groups, LongSupplier nanos, BooleanSupplier stopping) {
         this.groups = groups;
-        this.replica = replica;
         this.nanos = nanos;
         this.stopping = stopping;
     }
@@ -58,12 +57,16 @@ public final class GroupResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/groups/<id>/members/<id>", false)
+                Route.local("/v1/groups/<id>/members/<id>", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
                         .on("PUT", this::keepAlive)
                         .on("DELETE", this::leave),
-                Route.ofEvents("/v1/groups/<id>/events", false).on("GET", this::events),
-                Route.of("/v1/groups/<id>:broadcast", false).on("POST", this::broadcast),
-                Route.of("/v1/groups/<id>", false).on("GET", this::get));
+                Route.local("/v1/groups/<id>/events", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
+                        .withEvents()
+                        .on("GET", this::events),
+                Route.local("/v1/groups/<id>:broadcast", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
+                        .on("POST", this::broadcast),
+                Route.local("/v1/groups/<id>", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
+                        .on("GET", this::get));
     }
 
     private record Place(String group, String member) {
@@ -73,14 +76,14 @@ public final class GroupResource implements Resource {
         }
     }
 
-    private Answer keepAlive(Request request, String rest) {
+    private Answer keepAlive(ApiRequest request, String rest) {
         Place place = Place.of(rest);
         Duration ttl =
                 request.params(List.of("ttl")).duration("ttl", TTL_MIN, TTL_MAX).orElse(TTL_DEFAULT);
         Bytes content = request.body(Groups.DATA_BYTES_MAX);
         Bytes data = content.size() == 0 ? Bytes.EMPTY : JsonReader.compact(request, content, Groups.DATA_BYTES_MAX);
-        requireOwn(place);
-        return switch (groups.keepAlive(place.group(), place.member(), user(), data, ttl)) {
+        requireOwn(request.caller(), place);
+        return switch (groups.keepAlive(place.group(), place.member(), user(request), data, ttl)) {
             case JOINED ->
                 member(201, place).header("Location", "/v1/groups/" + place.group() + "/members/" + place.member());
             case KEPT_ALIVE -> member(200, place);
@@ -93,21 +96,20 @@ public final class GroupResource implements Resource {
     }
 
     /** A member belongs to the user who joined it. */
-    private void requireOwn(Place place) {
-        Caller caller = Caller.current();
+    private void requireOwn(Caller caller, Place place) {
         groups.userOf(place.group(), place.member())
                 .filter(owner -> !owner.equals(caller.user()))
                 .ifPresent(other -> caller.require(Need.of(Verb.MANAGE, AccessKind.GROUP, place.group())));
     }
 
     /** Empty as long as there are nodes that could not read it. */
-    private String user() {
-        Optional<StateView> newest = replica.view();
+    private String user(ApiRequest request) {
+        Optional<StateView> newest = request.replica().view();
         if (newest.isEmpty()) {
             return "";
         }
         try (StateView view = newest.get()) {
-            return Access.hasOwners(view) ? Caller.current().user() : "";
+            return Access.hasOwners(view) ? request.caller().user() : "";
         }
     }
 
@@ -120,15 +122,15 @@ public final class GroupResource implements Resource {
         return Answer.json(status, json.end());
     }
 
-    private Answer leave(Request request, String rest) {
+    private Answer leave(ApiRequest request, String rest) {
         Place place = Place.of(rest);
         request.params(List.of());
-        requireOwn(place);
+        requireOwn(request.caller(), place);
         groups.leave(place.group(), place.member());
         return Answer.of(204);
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         String group = ResourceNames.ofPath(rest);
         String scope = request.params(List.of("scope")).text("scope").orElse("all");
         List<GroupMember> members =
@@ -143,7 +145,7 @@ public final class GroupResource implements Resource {
         return Answer.json(200, json.endArray().end());
     }
 
-    private Answer broadcast(Request request, String rest) {
+    private Answer broadcast(ApiRequest request, String rest) {
         String group = ResourceNames.ofPath(rest);
         request.params(List.of());
         Bytes data = JsonObject.data(request, Groups.MESSAGE_BYTES_MAX);
@@ -152,7 +154,7 @@ public final class GroupResource implements Resource {
         return Answer.json(202, json.end());
     }
 
-    private Answer events(Request request, String rest) {
+    private Answer events(ApiRequest request, String rest) {
         String group = ResourceNames.ofPath(rest);
         request.params(List.of());
         return EventWriter.answer(new Events(group));

@@ -1,14 +1,18 @@
 package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.LineReader;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica;
@@ -31,25 +35,25 @@ public final class BulkResource implements Resource {
             Request.CURLS_DEFAULT,
             Request.FETCHS_DEFAULT);
 
-    private final Replica replica;
     private final String node;
     private final UnaryOperator<Problem> explained;
 
     private final BulkRoom room = new BulkRoom();
 
     /** @param explained adds to a problem what this node knows of it */
-    public BulkResource(Replica replica, String node, UnaryOperator<Problem> explained) {
-        this.replica = replica;
+    public BulkResource(String node, UnaryOperator<Problem> explained) {
+
         this.node = node;
         this.explained = explained;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/bulk", true).on("POST", this::post));
+        return List.of(Route.replicated("/v1/bulk", RouteRights.some(AccessKind.KEY), AuditClass.DATA)
+                .on("POST", this::post));
     }
 
-    private Answer post(Request request, String rest) {
+    private Answer post(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         if (!TYPES.contains(request.mediaType())) {
@@ -59,7 +63,7 @@ public final class BulkResource implements Resource {
                     "The body must be application/x-ndjson; it was sent as " + request.mediaType() + ".");
         }
         request.requirePlainBody();
-        if (!replica.status().ready()) {
+        if (!request.replica().status().ready()) {
             throw Outcomes.refusal(Replica.Refusal.NOT_READY);
         }
         request.heap().require(LineReader.BUFFER_BYTES);
@@ -68,12 +72,12 @@ public final class BulkResource implements Resource {
 
     /** One load: this thread reads and submits, another one writes answers. */
     private final class Load implements Answer.Stream {
-        private final Request request;
+        private final ApiRequest request;
         private final WriteHeaders companions;
         private final Duration timeout;
         private final BulkAnswers answers = new BulkAnswers(room);
 
-        Load(Request request, WriteHeaders companions, Duration timeout) {
+        Load(ApiRequest request, WriteHeaders companions, Duration timeout) {
             this.request = request;
             this.companions = companions;
             this.timeout = timeout;
@@ -129,7 +133,8 @@ public final class BulkResource implements Resource {
                 }
                 Command command = BulkLine.read(lines.bytes(), lines.start(), lines.length());
                 request.limits().check(command);
-                replica.submit(companions.line(command, line.number(), () -> copy(lines)), timeout, line::answer);
+                request.replica()
+                        .submit(companions.line(command, line.number(), () -> copy(lines)), timeout, line::answer);
             } catch (Problem problem) {
                 line.refuse(problem);
             } catch (RuntimeException failure) {

@@ -1,19 +1,21 @@
 package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.KeyJson;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.KeyRanges;
 import dev.parley.http.message.Params;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -26,12 +28,6 @@ public final class ExportResource implements Resource {
 
     private static final List<String> PARAMETERS = parameters();
 
-    private final Replica replica;
-
-    public ExportResource(Replica replica) {
-        this.replica = replica;
-    }
-
     private static List<String> parameters() {
         List<String> parameters = new ArrayList<>(KeyRanges.PARAMETERS);
         parameters.add("base64");
@@ -41,14 +37,15 @@ public final class ExportResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/export", true).on("GET", this::get));
+        return List.of(Route.replicated("/v1/export", RouteRights.range(AccessKind.KEY), AuditClass.CONTROL)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Params params = request.params(PARAMETERS);
         KeyRange range = KeyRanges.of(params);
         boolean base64 = params.flag("base64");
-        OpenRead read = ReadLevel.of(params).open(replica);
+        OpenRead read = ReadLevel.of(params).open(request.replica());
         return read.mark(Answer.of(200)).stream(Answer.NDJSON, new Lines(read, range, base64));
     }
 

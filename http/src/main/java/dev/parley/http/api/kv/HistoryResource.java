@@ -2,23 +2,25 @@ package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.answer.KeyJson;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.watch.KeyHistory;
 import java.util.List;
@@ -33,18 +35,13 @@ public final class HistoryResource implements Resource {
     private static final List<String> PARAMETERS =
             List.of("limit", "before", "keys_only", "base64", "consistency", "min_revision", "timeout");
 
-    private final Replica replica;
-
-    public HistoryResource(Replica replica) {
-        this.replica = replica;
-    }
-
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/history/<key>", true).on("GET", this::get));
+        return List.of(Route.replicated("/v1/history/<key>", RouteRights.key(AccessKind.KEY), AuditClass.CONTROL)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Key key = PathKeys.ofPath(rest);
         Params params = request.params(PARAMETERS);
         long before = params.number("before", 1, Numbers.MAX).orElse(Numbers.MAX);
@@ -54,7 +51,7 @@ public final class HistoryResource implements Resource {
                         .orElse(LIMIT_DEFAULT),
                 !params.flag("keys_only"),
                 params.flag("base64"));
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             return read.mark(list(read, key, before, page, request.heap()));
         }
     }

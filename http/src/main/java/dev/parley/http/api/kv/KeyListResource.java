@@ -1,11 +1,14 @@
 package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.KeyJson;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Cursor;
 import dev.parley.http.message.HeapShare;
@@ -13,13 +16,12 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.KeyRanges;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +42,9 @@ public final class KeyListResource implements Resource {
     private static final List<String> GET_PARAMETERS = parameters();
     private static final List<String> DELETE_PARAMETERS = List.of("prefix", "start", "end", "all", "timeout");
 
-    private final Replica replica;
     private final RangeDelete rangeDelete;
 
-    public KeyListResource(Replica replica, RangeDelete rangeDelete) {
-        this.replica = replica;
+    public KeyListResource(RangeDelete rangeDelete) {
         this.rangeDelete = rangeDelete;
     }
 
@@ -58,7 +58,9 @@ public final class KeyListResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/kv", true).on("GET", this::get).on("DELETE", this::delete));
+        return List.of(Route.replicated("/v1/kv", RouteRights.range(AccessKind.KEY), AuditClass.DATA)
+                .on("GET", this::get)
+                .on("DELETE", this::delete));
     }
 
     private record Page(
@@ -94,7 +96,7 @@ public final class KeyListResource implements Resource {
         }
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Params params = request.params(GET_PARAMETERS);
         Page page = Page.of(params);
         boolean countOnly = params.flag("count_only");
@@ -110,7 +112,7 @@ public final class KeyListResource implements Resource {
                             name, "count_only counts every key of the range; it takes no " + name + ".");
                 });
         ReadLevel at = after.map(cursor -> level.at(cursor.revision())).orElse(level);
-        try (OpenRead read = at.open(replica)) {
+        try (OpenRead read = at.open(request.replica())) {
             if (countOnly) {
                 return count(read, page.range());
             }
@@ -220,7 +222,7 @@ public final class KeyListResource implements Resource {
         }
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         Params params = request.params(DELETE_PARAMETERS);
         KeyRange range = KeyRanges.toDelete(params);
         return rangeDelete.run(range, WriteHeaders.of(request), request, params.timeout());

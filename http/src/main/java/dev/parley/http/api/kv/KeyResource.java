@@ -1,12 +1,15 @@
 package dev.parley.http.api.kv;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.LeaseIds;
 import dev.parley.http.api.resource.LongPoll;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.Params;
@@ -15,6 +18,7 @@ import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.data.Bytes;
@@ -24,7 +28,6 @@ import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Texts;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,32 +42,30 @@ public final class KeyResource implements Resource {
 
     private static final List<String> PUT_PARAMETERS = List.of("lease", "ttl", "timeout");
 
-    private final Replica replica;
     private final LongPoll longPoll;
 
-    public KeyResource(Replica replica, LongPoll longPoll) {
-        this.replica = replica;
+    public KeyResource(LongPoll longPoll) {
         this.longPoll = longPoll;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.ofConditional("/v1/kv/<key>")
+        return List.of(Route.conditional("/v1/kv/<key>", RouteRights.key(AccessKind.KEY), AuditClass.DATA)
                 .onPrompt("GET", this::get)
                 .onPrompt("PUT", this::put)
                 .onPrompt("DELETE", this::delete));
     }
 
-    private CompletionStage<Supplier<Answer>> get(Request request, String rest) {
+    private CompletionStage<Supplier<Answer>> get(ApiRequest request, String rest) {
         Key key = PathKeys.ofPath(rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.PARAMETERS));
         Conditions conditions = Conditions.of(request);
         Optional<Duration> wait = Preferences.wait(request);
         if (wait.isEmpty() || !conditions.hasIfNoneMatch() || level.revision().isPresent()) {
-            return level.read(replica, read -> evaluate(read, key, conditions));
+            return level.read(request.replica(), read -> evaluate(read, key, conditions));
         }
-        return CompletableFuture.completedFuture(() ->
-                longPoll.await(request, level, Keyspace.KV, key, wait.get(), read -> evaluate(read, key, conditions)));
+        return CompletableFuture.completedFuture(() -> longPoll.on(request.replica())
+                .await(request, level, Keyspace.KV, key, wait.get(), read -> evaluate(read, key, conditions)));
     }
 
     private static Answer evaluate(OpenRead read, Key key, Conditions conditions) {
@@ -91,7 +92,7 @@ public final class KeyResource implements Resource {
         }
     }
 
-    private CompletionStage<Supplier<Answer>> put(Request request, String rest) {
+    private CompletionStage<Supplier<Answer>> put(ApiRequest request, String rest) {
         Key key = PathKeys.ofPath(rest);
         Params params = request.params(PUT_PARAMETERS);
         LeaseChoice lease = lease(params);
@@ -101,14 +102,14 @@ public final class KeyResource implements Resource {
         String contentType = contentType(request);
         Bytes value = request.body(Limits.VALUE_BYTES_MAX);
         Command.Put put = new Command.Put(key, value, contentType, lease, conditions.forWrite());
-        return headers.writePromptly(replica, put, request, value, timeout);
+        return headers.writePromptly(request.replica(), put, request, value, timeout);
     }
 
-    private CompletionStage<Supplier<Answer>> delete(Request request, String rest) {
+    private CompletionStage<Supplier<Answer>> delete(ApiRequest request, String rest) {
         Key key = PathKeys.ofPath(rest);
         Duration timeout = request.onlyTimeout();
         Command.Delete delete = new Command.Delete(key, Conditions.of(request).forWrite());
-        return WriteHeaders.of(request).writePromptly(replica, delete, request, Bytes.EMPTY, timeout);
+        return WriteHeaders.of(request).writePromptly(request.replica(), delete, request, Bytes.EMPTY, timeout);
     }
 
     private static LeaseChoice lease(Params params) {

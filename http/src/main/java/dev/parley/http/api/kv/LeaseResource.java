@@ -2,13 +2,16 @@ package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.KeyJson;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.LeaseIds;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonObject;
@@ -18,7 +21,6 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -28,7 +30,6 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
@@ -44,26 +45,26 @@ public final class LeaseResource implements Resource {
     private static final int LIMIT_DEFAULT = 100;
     private static final int PAGE_BYTES_MAX = 8 << 20;
 
-    private final Replica replica;
-
-    public LeaseResource(Replica replica) {
-        this.replica = replica;
-    }
-
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/leases", true).on("POST", this::grant).on("GET", this::list),
-                Route.of("/v1/leases/<id>:keepalive", true).on("POST", this::keepAlive),
-                Route.of("/v1/leases/<id>", true).on("GET", this::get).on("DELETE", this::revoke));
+                Route.replicated("/v1/leases", RouteRights.some(AccessKind.KEY), AuditClass.DATA)
+                        .on("POST", this::grant)
+                        .on("GET", this::list),
+                // The owner of a lease needs no permission on keys: the lease may have come with a lock.
+                Route.replicated("/v1/leases/<id>:keepalive", RouteRights.ANY_USER, AuditClass.DATA)
+                        .on("POST", this::keepAlive),
+                Route.replicated("/v1/leases/<id>", RouteRights.ANY_USER, AuditClass.DATA)
+                        .on("GET", this::get)
+                        .on("DELETE", this::revoke));
     }
 
-    private Answer grant(Request request, String rest) {
+    private Answer grant(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Command command = new LeaseCommand.GrantLease(JsonObject.read(request, content, LeaseResource::ttl));
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     private static Duration ttl(JsonObject body) {
@@ -73,18 +74,18 @@ public final class LeaseResource implements Resource {
                 .orElseThrow(() -> Problem.field("/ttl", "ttl must be a whole number and a unit, 1s to 24h."));
     }
 
-    private Answer keepAlive(Request request, String rest) {
+    private Answer keepAlive(ApiRequest request, String rest) {
         return submit(request, new LeaseCommand.KeepLeaseAlive(id(rest)));
     }
 
-    private Answer revoke(Request request, String rest) {
+    private Answer revoke(ApiRequest request, String rest) {
         return submit(request, new LeaseCommand.RevokeLease(id(rest)));
     }
 
-    private Answer submit(Request request, Command command) {
+    private Answer submit(ApiRequest request, Command command) {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 
     private static long id(String raw) {
@@ -98,10 +99,10 @@ public final class LeaseResource implements Resource {
                         ProblemType.MALFORMED_PATH, "A percent sign must be followed by two hexadecimal digits."));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
-            Caller caller = Caller.current();
+        try (OpenRead read = level.open(request.replica())) {
+            Caller caller = request.caller();
             if (!Access.ownsLease(read.view(), caller.user(), id(rest))) {
                 caller.require(new Need.Somewhere(Verb.READ, AccessKind.KEY));
             }
@@ -111,20 +112,20 @@ public final class LeaseResource implements Resource {
                 throw read.mark(Outcomes.noSuchLease(text(rest)));
             }
             JsonWriter json = new JsonWriter(256);
-            write(json, read.view(), lease.get());
+            write(caller, json, read.view(), lease.get());
             return read.mark(Answer.json(200, json));
         }
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         Params params = request.params(LIST_PARAMETERS);
         long after = params.text("after")
                 .flatMap(LeaseIds::parse)
                 .orElseGet(() -> params.number("after", 0, Numbers.MAX).orElse(0L));
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
         ReadLevel level = ReadLevel.of(params);
-        try (OpenRead read = level.open(replica)) {
-            Caller caller = Caller.current();
+        try (OpenRead read = level.open(request.replica())) {
+            Caller caller = request.caller();
             List<Lease> page = new ArrayList<>();
             Leases.visit(read.view(), lease -> {
                 // They come in the order of their ids.
@@ -133,16 +134,16 @@ public final class LeaseResource implements Resource {
                 }
                 return page.size() <= limit;
             });
-            return read.mark(Answer.json(200, list(read, page, limit)));
+            return read.mark(Answer.json(200, list(request.caller(), read, page, limit)));
         }
     }
 
-    private static JsonWriter list(OpenRead read, List<Lease> leases, long limit) {
+    private static JsonWriter list(Caller caller, OpenRead read, List<Lease> leases, long limit) {
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("items").array();
         int written = 0;
         while (written < leases.size() && written < limit && json.size() < PAGE_BYTES_MAX) {
-            write(json, read.view(), leases.get(written++));
+            write(caller, json, read.view(), leases.get(written++));
         }
         boolean more = written < leases.size();
         json.endArray().name("revision").number(read.revision());
@@ -152,15 +153,14 @@ public final class LeaseResource implements Resource {
         } else {
             json.nothing();
         }
-        Caller.current().markFiltered(json, AccessKind.KEY);
+        caller.markFiltered(json, AccessKind.KEY);
         return json.end();
     }
 
-    private static void write(JsonWriter json, MapView view, Lease lease) {
+    private static void write(Caller caller, JsonWriter json, MapView view, Lease lease) {
         json.object().name("id").text(Long.toString(lease.id()));
         json.name("ttl").text(Durations.format(lease.ttl()));
         json.name("remaining").text(Durations.format(lease.left()));
-        Caller caller = Caller.current();
         List<Key> keys = Leases.keys(view, lease.id());
         List<Key> shown = keys.stream()
                 .filter(key -> caller.may(Need.of(Verb.READ, AccessKind.KEY, key)))

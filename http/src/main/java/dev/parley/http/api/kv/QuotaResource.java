@@ -1,19 +1,21 @@
 package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.QuotaAnswers;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.PathKeys;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -22,7 +24,6 @@ import dev.parley.store.command.QuotaCommand.DeleteQuota;
 import dev.parley.store.command.QuotaCommand.PutQuota;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Quotas;
 import dev.parley.store.view.Quotas.Quota;
 import java.time.Duration;
@@ -31,28 +32,26 @@ import java.util.Optional;
 
 /** {@code /v1/quotas}: how much may be stored below prefixes of keys, and how much is. */
 public final class QuotaResource implements Resource {
+    private static final RouteRights PREFIX_RIGHTS = RouteRights.of((request, prefix) -> List.of(
+            Need.of(RouteRights.adminVerb(request), AccessKind.KEY, KeyRange.prefix(PathKeys.prefixOfPath(prefix)))));
+
     private static final List<String> FIELDS = List.of("keys", "bytes");
-
-    private final Replica replica;
-
-    public QuotaResource(Replica replica) {
-        this.replica = replica;
-    }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/quotas", true).on("GET", this::list),
-                Route.ofConditional("/v1/quotas/<prefix>")
+                Route.replicated("/v1/quotas", RouteRights.some(AccessKind.KEY), AuditClass.CONTROL)
+                        .on("GET", this::list),
+                Route.conditional("/v1/quotas/<prefix>", PREFIX_RIGHTS, AuditClass.CONTROL)
                         .on("GET", this::get)
                         .on("PUT", this::put)
                         .on("DELETE", this::delete));
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        Caller caller = Caller.current();
-        try (OpenRead read = level.open(replica)) {
+        Caller caller = request.caller();
+        try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(512);
             json.object().name("quotas").array();
             Quotas.all(read.view(), read.revision()).stream()
@@ -65,11 +64,11 @@ public final class QuotaResource implements Resource {
         }
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Bytes prefix = PathKeys.prefixOfPath(rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             Optional<Quota> quota = Quotas.find(read.view(), prefix, read.revision());
             read.require(conditions, quota.map(Quota::revision).orElse(0L));
             if (quota.isEmpty()) {
@@ -81,14 +80,14 @@ public final class QuotaResource implements Resource {
         }
     }
 
-    private Answer put(Request request, String rest) {
+    private Answer put(ApiRequest request, String rest) {
         Bytes prefix = PathKeys.prefixOfPath(rest);
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Command command = conditions.before(JsonObject.read(request, content, body -> quota(prefix, body)));
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     private static PutQuota quota(Bytes prefix, JsonObject body) {
@@ -101,10 +100,10 @@ public final class QuotaResource implements Resource {
         return new PutQuota(prefix, keys.orElse(PutQuota.UNLIMITED), bytes.orElse(PutQuota.UNLIMITED));
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         Command command = Conditions.of(request).before(new DeleteQuota(PathKeys.prefixOfPath(rest)));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 }

@@ -1,11 +1,11 @@
 package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.WriteHeaders;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
@@ -20,11 +20,6 @@ import java.time.Duration;
  * one after the other, each with its revision; the answer says how many.
  */
 public final class RangeDelete {
-    private final Replica replica;
-
-    public RangeDelete(Replica replica) {
-        this.replica = replica;
-    }
 
     /** How far it came. */
     private record Progress(long deleted, long parts, boolean replayed) {
@@ -34,12 +29,13 @@ public final class RangeDelete {
     }
 
     /** @param timeout how long each command may wait: millions of keys take their time, which is no reason to stop halfway */
-    Answer run(KeyRange range, WriteHeaders companions, Request request, Duration timeout) {
+    Answer run(KeyRange range, WriteHeaders companions, ApiRequest request, Duration timeout) {
         Command.DeleteRange command = new Command.DeleteRange(range, true);
         Outcomes.Asked asked = Outcomes.Asked.of(command);
         Progress progress = new Progress(0, 0, false);
         while (true) {
-            Result result = replica.submit(companions.part(command, request, Bytes.EMPTY, progress.parts()), timeout);
+            Result result =
+                    request.replica().submit(companions.part(command, request, Bytes.EMPTY, progress.parts()), timeout);
             boolean replayed = Outcomes.isReplay(result);
             switch (Outcomes.first(result)) {
                 case Result.Decided(Outcome.Deleted(long revision, long deleted), long at) -> {

@@ -1,13 +1,16 @@
 package dev.parley.http.api.ledger;
 
 import dev.parley.http.api.answer.LedgerJson;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
 import dev.parley.http.api.watch.WatchService;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonObject;
@@ -16,7 +19,6 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
@@ -28,7 +30,6 @@ import dev.parley.store.merkle.Hash;
 import dev.parley.store.merkle.Hasher;
 import dev.parley.store.merkle.Proofs;
 import dev.parley.store.merkle.Subtrees;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Ledgers;
 import dev.parley.store.view.Ledgers.Kept;
 import java.nio.charset.StandardCharsets;
@@ -49,35 +50,47 @@ public final class LedgerResource implements Resource {
     private static final int LIMIT_DEFAULT = 100;
     private static final int PAGE_BYTES_MAX = 8 << 20;
 
-    private final Replica replica;
     private final LedgerSnapshots snapshots;
     private final LedgerWatch watch;
 
     public LedgerResource(WatchService desk) {
-        replica = desk.replica();
-        snapshots = new LedgerSnapshots(replica);
+
+        snapshots = new LedgerSnapshots();
         watch = new LedgerWatch(desk);
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/ledgers", true).on("GET", this::names),
-                Route.of("/v1/ledgers/<context>/entries", true)
+                Route.replicated("/v1/ledgers", RouteRights.some(AccessKind.LEDGER), AuditClass.DATA)
+                        .on("GET", this::names),
+                Route.replicated("/v1/ledgers/<context>/entries", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
                         .on("POST", this::append)
                         .on("GET", this::list),
-                Route.of("/v1/ledgers/<context>/entries/<sequence>", true).on("GET", this::get),
-                Route.of("/v1/ledgers/<context>/entries/<sequence>/proof", true).on("GET", this::proof),
-                Route.of("/v1/ledgers/<context>/root", true).on("GET", this::root),
-                Route.of("/v1/ledgers/<context>/snapshot", true)
+                Route.replicated(
+                                "/v1/ledgers/<context>/entries/<sequence>",
+                                RouteRights.named(AccessKind.LEDGER),
+                                AuditClass.DATA)
+                        .on("GET", this::get),
+                Route.replicated(
+                                "/v1/ledgers/<context>/entries/<sequence>/proof",
+                                RouteRights.named(AccessKind.LEDGER),
+                                AuditClass.DATA)
+                        .on("GET", this::proof),
+                Route.replicated("/v1/ledgers/<context>/root", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
+                        .on("GET", this::root),
+                Route.replicated(
+                                "/v1/ledgers/<context>/snapshot", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
                         .on("GET", snapshots::get)
                         .on("PUT", snapshots::put),
-                Route.ofEvents("/v1/ledgers/<context>/watch", true).on("GET", watch::get));
+                Route.replicated("/v1/ledgers/<context>/watch", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
+                        .withEvents()
+                        .on("GET", watch::get));
     }
 
     // -- appending ------------------------------------------------------------------------------------------------
 
-    private Answer append(Request request, String rest) {
+    private Answer append(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
@@ -87,7 +100,7 @@ public final class LedgerResource implements Resource {
             return new LedgerCommand.AppendEntry(
                     ledger, key(body), body.value(), metadata(body), body.number("stamp", 0, Numbers.MAX));
         });
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     private static Key key(JsonObject body) {
@@ -108,15 +121,15 @@ public final class LedgerResource implements Resource {
 
     // -- reading --------------------------------------------------------------------------------------------------
 
-    private Answer names(Request request, String rest) {
+    private Answer names(ApiRequest request, String rest) {
         Params params = request.params(NAMES_PARAMETERS);
         String after = params.text("after").orElse("");
         if (!after.isEmpty()) {
             ResourceNames.requireName("after", after);
         }
         int limit = limit(params);
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
-            Caller caller = Caller.current();
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            Caller caller = request.caller();
             List<String> names = new ArrayList<>();
             Ledgers.names(read.view(), after, read.revision(), name -> {
                 if (caller.sees(AccessKind.LEDGER, name)) {
@@ -151,14 +164,14 @@ public final class LedgerResource implements Resource {
                 .orElse(LIMIT_DEFAULT);
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
         Params params = request.params(LIST_PARAMETERS);
         long after = params.number("after", 0, Numbers.MAX).orElse(0L);
         int limit = limit(params);
         Optional<Key> key = key(params);
         boolean base64 = params.flag("base64");
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             Page page = new Page(limit, base64, request.heap());
             page.json.object().name("context").text(ledger);
             page.json.name("revision").number(read.revision()).name("items").array();
@@ -214,11 +227,11 @@ public final class LedgerResource implements Resource {
         }
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         String[] segments = ResourceNames.segments(rest);
         String ledger = ResourceNames.ofPath(segments[0]);
         Params params = request.params(ENTRY_PARAMETERS);
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("context").text(ledger);
             LedgerJson.fields(json, entry(read, ledger, segments[1]), params.flag("base64"));
@@ -233,9 +246,9 @@ public final class LedgerResource implements Resource {
                         ProblemType.NO_SUCH_ENTRY, "There is no entry " + rawSequence + " in " + ledger + ".")));
     }
 
-    private Answer root(Request request, String rest) {
+    private Answer root(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             long count = Ledgers.count(read.view(), ledger, read.revision());
             JsonWriter json = new JsonWriter(256);
             json.object().name("count").number(count);
@@ -250,10 +263,10 @@ public final class LedgerResource implements Resource {
                 .root(new Hasher());
     }
 
-    private Answer proof(Request request, String rest) {
+    private Answer proof(ApiRequest request, String rest) {
         String[] segments = ResourceNames.segments(rest);
         String ledger = ResourceNames.ofPath(segments[0]);
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica)) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Kept kept = entry(read, ledger, segments[1]);
             long count = Ledgers.count(read.view(), ledger, read.revision());
             long index = kept.entry().sequence() - 1;

@@ -1,6 +1,7 @@
 package dev.parley.http.api.ledger;
 
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.WriteHeaders;
@@ -10,7 +11,6 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LedgerCommand;
@@ -23,7 +23,6 @@ import dev.parley.store.merkle.Frontier;
 import dev.parley.store.merkle.Hash;
 import dev.parley.store.merkle.Hasher;
 import dev.parley.store.proof.LedgerSnapshot;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.Ledgers;
 import java.io.IOException;
@@ -40,15 +39,9 @@ final class LedgerSnapshots {
     /** Of one command of a load. */
     private static final int PIECE_BYTES = 96 << 10;
 
-    private final Replica replica;
-
-    LedgerSnapshots(Replica replica) {
-        this.replica = replica;
-    }
-
-    Answer get(Request request, String rest) {
+    Answer get(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
-        OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(replica);
+        OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica());
         boolean handedOver = false;
         try {
             long count = Ledgers.count(read.view(), ledger, read.revision());
@@ -99,7 +92,7 @@ final class LedgerSnapshots {
         }
     }
 
-    Answer put(Request request, String rest) {
+    Answer put(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
         Params params = request.params(List.of("fail_if_exists", "timeout"));
         boolean failIfExists = params.flag("fail_if_exists");
@@ -114,12 +107,12 @@ final class LedgerSnapshots {
         do {
             int end = pieceEnd(entries, at);
             Command command = new LedgerCommand.LoadEntries(ledger, at, entries.subList(at, end));
-            Result result = replica.submit(companions.part(command, request, archive, at), timeout);
+            Result result = request.replica().submit(companions.part(command, request, archive, at), timeout);
             replayed |= Outcomes.isReplay(result);
             if (at == 0 && Outcomes.first(result) instanceof Result.Decided(Outcome.LedgerMoved there, long revision)) {
                 at = (int) Math.min(there.count(), entries.size());
                 last = Math.max(there.count(), last);
-                requireBeginning(ledger, entries.subList(0, at), failIfExists, replayed, timeout);
+                requireBeginning(request, ledger, entries.subList(0, at), failIfExists, replayed, timeout);
             } else {
                 load(result, command, restored);
                 restored += end - at;
@@ -160,9 +153,14 @@ final class LedgerSnapshots {
 
     /** The ledger is there; it may be, when it begins as the snapshot does, or the snapshot as it does. */
     private void requireBeginning(
-            String ledger, List<LedgerEntry> common, boolean failIfExists, boolean replayed, Duration timeout) {
+            ApiRequest request,
+            String ledger,
+            List<LedgerEntry> common,
+            boolean failIfExists,
+            boolean replayed,
+            Duration timeout) {
         ReadLevel newest = new ReadLevel(false, 0, java.util.Optional.empty(), timeout);
-        try (OpenRead read = newest.open(replica)) {
+        try (OpenRead read = newest.open(request.replica())) {
             if (failIfExists || !rootOf(common).equals(LedgerResource.root(read, ledger, common.size()))) {
                 Problem taken = read.mark(taken(ledger));
                 throw replayed ? taken.withHeader(Outcomes.REPLAY, "true") : taken;

@@ -1,5 +1,6 @@
 package dev.parley.http.api.ledger;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.WatchedRange;
@@ -22,14 +23,14 @@ record LedgerWatch(WatchService desk) {
     private static final List<String> PARAMETERS =
             List.of("key", "from", "base64", "wait", "consistency", "min_revision", "timeout");
 
-    Answer get(Request request, String rest) {
+    Answer get(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
         Params params = request.params(PARAMETERS);
         Optional<Key> key = LedgerResource.key(params);
         Optional<Duration> wait = WatchService.wait(request, params);
         Optional<Long> from = from(request, params);
         ReadLevel level = ReadLevel.of(params);
-        try (OpenRead read = level.beginning(from.isPresent()).open(desk.replica())) {
+        try (OpenRead read = level.beginning(from.isPresent()).open(request.replica())) {
             WatchFeed feed = new LedgerFeed(ledger, key, params.flag("base64"), from, read);
             return desk.answer(request, read, WatchedRange.ofLedger(ledger, key), feed, wait, Optional.empty());
         }

@@ -2,20 +2,23 @@ package dev.parley.http.api.lock;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.answer.LockAnswers;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
 import dev.parley.http.api.watch.WatcherRegistry;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.data.Bytes;
@@ -23,7 +26,6 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.Lock;
 import dev.parley.store.data.LockName;
 import dev.parley.store.data.TextEncoding;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Locks;
 import java.time.Duration;
 import java.util.List;
@@ -33,13 +35,11 @@ import java.util.Optional;
 public final class ElectionResource implements Resource {
     private static final LockName.Kind KIND = LockName.Kind.ELECTION;
 
-    private final Replica replica;
     private final LockResource locks;
     private final WatcherRegistry watches;
     private final Environment ambient;
 
-    public ElectionResource(Replica replica, LockResource locks, WatcherRegistry watches, Environment ambient) {
-        this.replica = replica;
+    public ElectionResource(LockResource locks, WatcherRegistry watches, Environment ambient) {
         this.locks = locks;
         this.watches = watches;
         this.ambient = ambient;
@@ -48,19 +48,28 @@ public final class ElectionResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/elections/<name>", true)
+                Route.replicated("/v1/elections/<name>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
                         .on("POST", (request, rest) -> locks.acquire(request, KIND, rest))
                         .on("GET", this::get),
-                Route.ofEvents("/v1/elections/<name>/watch", true).on("GET", this::watch),
-                Route.of("/v1/elections/<name>/holders/<token>", true)
+                Route.replicated("/v1/elections/<name>/watch", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
+                        .withEvents()
+                        .on("GET", this::watch),
+                Route.replicated(
+                                "/v1/elections/<name>/holders/<token>",
+                                RouteRights.named(AccessKind.LOCK),
+                                AuditClass.DATA)
                         .on("DELETE", (request, rest) -> locks.release(request, KIND, rest)),
-                Route.of("/v1/elections/<name>/holders/<token>/value", true).on("PUT", this::setValue));
+                Route.replicated(
+                                "/v1/elections/<name>/holders/<token>/value",
+                                RouteRights.named(AccessKind.LOCK),
+                                AuditClass.DATA)
+                        .on("PUT", this::setValue));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         LockName name = LockResource.name(KIND, rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             Optional<Lock> election = Locks.find(read.view(), name);
             JsonWriter json = new JsonWriter(512);
             json.object().name("name").text(name.name());
@@ -81,24 +90,24 @@ public final class ElectionResource implements Resource {
         json.end();
     }
 
-    private Answer watch(Request request, String rest) {
+    private Answer watch(ApiRequest request, String rest) {
         LockName name = LockResource.name(KIND, rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             return read.mark(Answer.of(200))
-                    .events(new ElectionStream(replica, ambient.nanos(), watches::isStopping, name));
+                    .events(new ElectionStream(request.replica(), ambient.nanos(), watches::isStopping, name));
         }
     }
 
     /** The body is the value; an object whose only field is {@code value} or {@code value_base64} carries it. */
-    private Answer setValue(Request request, String rest) {
+    private Answer setValue(ApiRequest request, String rest) {
         String[] segments = ResourceNames.segments(rest);
         LockName name = LockResource.name(KIND, segments[0]);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Command command = new LockCommand.SetCandidateValue(name, LockResource.token(segments[1]), value(content));
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     private static Bytes value(Bytes content) {

@@ -1,46 +1,44 @@
 package dev.parley.http.api.lock;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.state.Guards;
 import java.time.Duration;
 import java.util.List;
 
 /** {@code /v1/locks/<name>/guards}: below which prefixes a fence of the lock is mandatory. */
 public final class GuardResource implements Resource {
-    private final Replica replica;
-
-    public GuardResource(Replica replica) {
-        this.replica = replica;
-    }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/locks/<name>/guards", true).on("GET", this::list),
-                Route.of("/v1/locks/<name>/guards/<id>", true)
+                Route.replicated("/v1/locks/<name>/guards", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
+                        .on("GET", this::list),
+                Route.replicated("/v1/locks/<name>/guards/<id>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
                         .on("PUT", this::put)
                         .on("DELETE", this::delete));
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         String lock = ResourceNames.ofPath(rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(256);
             json.object().name("name").text(lock);
             json.name("guards").array();
@@ -53,7 +51,7 @@ public final class GuardResource implements Resource {
         }
     }
 
-    private Answer put(Request request, String rest) {
+    private Answer put(ApiRequest request, String rest) {
         String[] segments = ResourceNames.segments(rest);
         String lock = ResourceNames.ofPath(segments[0]);
         String id = ResourceNames.ofPath(segments[1]);
@@ -62,7 +60,7 @@ public final class GuardResource implements Resource {
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Bytes prefix = JsonObject.read(request, content, GuardResource::prefix);
         Command command = new LockCommand.PutGuard(lock, id, prefix);
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     private static Bytes prefix(JsonObject body) {
@@ -73,12 +71,12 @@ public final class GuardResource implements Resource {
         return prefix;
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         String[] segments = ResourceNames.segments(rest);
         Command command =
                 new LockCommand.DeleteGuard(ResourceNames.ofPath(segments[0]), ResourceNames.ofPath(segments[1]));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 }

@@ -1,15 +1,17 @@
 package dev.parley.http.api.lock;
 
 import dev.parley.http.api.answer.LockAnswers;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
@@ -17,7 +19,6 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.Lock;
 import dev.parley.store.data.LockName;
 import dev.parley.store.data.MapView;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Locks;
 import java.util.List;
 
@@ -27,29 +28,26 @@ public final class LockListResource implements Resource {
     private static final int LIMIT_DEFAULT = 100;
     private static final int PAGE_BYTES_MAX = 4 << 20;
 
-    private final Replica replica;
-
-    public LockListResource(Replica replica) {
-        this.replica = replica;
-    }
-
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/locks", true).on("GET", (request, rest) -> list(request, LockName.Kind.LOCK)),
-                Route.of("/v1/semaphores", true).on("GET", (request, rest) -> list(request, LockName.Kind.SEMAPHORE)),
-                Route.of("/v1/elections", true).on("GET", (request, rest) -> list(request, LockName.Kind.ELECTION)));
+                Route.replicated("/v1/locks", RouteRights.some(AccessKind.LOCK), AuditClass.DATA)
+                        .on("GET", (request, rest) -> list(request, LockName.Kind.LOCK)),
+                Route.replicated("/v1/semaphores", RouteRights.some(AccessKind.LOCK), AuditClass.DATA)
+                        .on("GET", (request, rest) -> list(request, LockName.Kind.SEMAPHORE)),
+                Route.replicated("/v1/elections", RouteRights.some(AccessKind.LOCK), AuditClass.DATA)
+                        .on("GET", (request, rest) -> list(request, LockName.Kind.ELECTION)));
     }
 
-    private Answer list(Request request, LockName.Kind kind) {
+    private Answer list(ApiRequest request, LockName.Kind kind) {
         Params params = request.params(PARAMETERS);
         String after = params.text("after").orElse("");
         if (!after.isEmpty()) {
             ResourceNames.requireName("after", after);
         }
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
-        Caller caller = Caller.current();
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        Caller caller = request.caller();
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             Page page = new Page(read.view(), limit);
             page.json.object().name("revision").number(read.revision());
             page.json.name("items").array();

@@ -5,12 +5,14 @@ import dev.parley.coordination.lock.LockWait.Ended;
 import dev.parley.coordination.lock.LockWait.Queued;
 import dev.parley.http.api.answer.LockAnswers;
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
@@ -19,6 +21,7 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.LockCommand;
@@ -33,30 +36,36 @@ import java.io.EOFException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** {@code /v1/locks} and {@code /v1/semaphores}, and what elections have in common with them. */
 public final class LockResource implements Resource {
 
-    private final Replica replica;
-    private final LockWait waiting;
+    private final LongSupplier nanos;
+    private final BooleanSupplier stopping;
 
-    public LockResource(Replica replica, LockWait waiting) {
-        this.replica = replica;
-        this.waiting = waiting;
+    public LockResource(LongSupplier nanos, BooleanSupplier stopping) {
+        this.nanos = nanos;
+        this.stopping = stopping;
     }
 
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/locks/<name>", true)
+                Route.replicated("/v1/locks/<name>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
                         .on("POST", (request, rest) -> acquire(request, LockName.Kind.LOCK, rest))
                         .on("GET", (request, rest) -> get(request, LockName.Kind.LOCK, rest)),
-                Route.of("/v1/locks/<name>/holders/<token>", true)
+                Route.replicated(
+                                "/v1/locks/<name>/holders/<token>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
                         .on("DELETE", (request, rest) -> release(request, LockName.Kind.LOCK, rest)),
-                Route.of("/v1/semaphores/<name>", true)
+                Route.replicated("/v1/semaphores/<name>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
                         .on("POST", (request, rest) -> acquire(request, LockName.Kind.SEMAPHORE, rest))
                         .on("GET", (request, rest) -> get(request, LockName.Kind.SEMAPHORE, rest)),
-                Route.of("/v1/semaphores/<name>/holders/<token>", true)
+                Route.replicated(
+                                "/v1/semaphores/<name>/holders/<token>",
+                                RouteRights.named(AccessKind.LOCK),
+                                AuditClass.DATA)
                         .on("DELETE", (request, rest) -> release(request, LockName.Kind.SEMAPHORE, rest)));
     }
 
@@ -68,38 +77,39 @@ public final class LockResource implements Resource {
      * The same request again under its Idempotency-Key takes over the place, or the grant, of the one that waited: whoever
      * serves that one gives up only what is still its own.
      */
-    Answer acquire(Request request, LockName.Kind kind, String rest) {
+    Answer acquire(ApiRequest request, LockName.Kind kind, String rest) {
         LockName name = name(kind, rest);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         LockBody body = JsonObject.read(request, content, object -> LockBody.of(name, object));
         LockCommand.Acquire command = body.command();
-        Result result = replica.submit(companions.submission(command, request, content), timeout);
+        Result result = request.replica().submit(companions.submission(command, request, content), timeout);
         long attempts = 1;
         while (result instanceof Result.Decided(Outcome.Replayed(long at, Outcome.LockQueued first), long now)) {
             long lease = first.waiter().claim().lease();
-            Result taken = replica.submit(companions.following(command.under(lease)), timeout);
+            Result taken = request.replica().submit(companions.following(command.under(lease)), timeout);
             if (!isOver(command, taken)) {
                 return Outcomes.again(() -> answer(request, body, asFirst(taken), timeout));
             }
-            result = replica.submit(companions.part(command, request, content, attempts++), timeout);
+            result = request.replica().submit(companions.part(command, request, content, attempts++), timeout);
         }
         return answer(request, body, result, timeout);
     }
 
-    private Answer answer(Request request, LockBody body, Result result, Duration timeout) {
+    private Answer answer(ApiRequest request, LockBody body, Result result, Duration timeout) {
         return result instanceof Result.Decided(Outcome.LockQueued queued, long at)
                 ? await(request, new Queued(body.command(), queued, body.patience(), timeout, () -> isOver(request)))
                 : Outcomes.answer(result, Outcomes.Asked.of(body.command()));
     }
 
     /** Also when the right to the lock has ended. */
-    private static boolean isOver(Request request) {
-        return request.isClientGone() || !Caller.current().isStillAllowed();
+    private static boolean isOver(ApiRequest request) {
+        return request.isClientGone() || !request.caller().isStillAllowed();
     }
 
-    private Answer await(Request request, Queued queued) {
+    private Answer await(ApiRequest request, Queued queued) {
+        LockWait waiting = new LockWait(request.replica(), nanos, stopping);
         return switch (request.waits().during(() -> waiting.await(queued))) {
             case Ended.Granted(Outcome.LockGranted grant, long revision) ->
                 LockAnswers.granted(grant, revision, queued.command());
@@ -117,7 +127,7 @@ public final class LockResource implements Resource {
                                 + lease + " at the latest.");
             case Ended.Stopping stopping -> throw Outcomes.refusal(Replica.Refusal.STOPPING);
             case Ended.ClientGone gone ->
-                throw Caller.current().isStillAllowed()
+                throw request.caller().isStillAllowed()
                         ? new Request.ClientGone(new EOFException("the client hung up while it waited for a lock"))
                         : Outcomes.refusal(Replica.Refusal.NO_RIGHT);
         };
@@ -136,10 +146,10 @@ public final class LockResource implements Resource {
                 : taken;
     }
 
-    private Answer get(Request request, LockName.Kind kind, String rest) {
+    private Answer get(ApiRequest request, LockName.Kind kind, String rest) {
         LockName name = name(kind, rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             Optional<Lock> lock = Locks.find(read.view(), name);
             JsonWriter json = new JsonWriter(512);
             json.object().name("name").text(name.name());
@@ -155,12 +165,12 @@ public final class LockResource implements Resource {
         }
     }
 
-    Answer release(Request request, LockName.Kind kind, String rest) {
+    Answer release(ApiRequest request, LockName.Kind kind, String rest) {
         String[] segments = ResourceNames.segments(rest);
         Command command = new LockCommand.Release(name(kind, segments[0]), token(segments[1]));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 
     /** What cannot be a token of ours is one that nobody holds. */

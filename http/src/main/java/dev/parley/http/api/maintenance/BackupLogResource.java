@@ -1,17 +1,21 @@
 package dev.parley.http.api.maintenance;
 
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.backup.continuous.LogPageCodec;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.log.LogTail;
@@ -33,31 +37,31 @@ final class BackupLogResource implements Resource {
     private static final long PAGE_BYTES = 2 << 20;
     private static final int PAGES_IN_FLIGHT_MAX = 4;
 
-    private final Replica replica;
     private final Environment environment;
     private final Semaphore pages = new Semaphore(PAGES_IN_FLIGHT_MAX);
 
-    BackupLogResource(Replica replica, Environment environment) {
-        this.replica = replica;
+    BackupLogResource(Environment environment) {
         this.environment = environment;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/backup/log", true).on("GET", this::get));
+        return List.of(
+                Route.replicated("/v1/backup/log", RouteRights.always(Need.ofCluster(Verb.MANAGE)), AuditClass.CONTROL)
+                        .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Params params = request.params(PARAMETERS);
         long after = params.number("after", 0, Numbers.MAX).orElse(0L);
         long askedAtMillis = environment.epochMillis().getAsLong();
         Answer answer;
         long applied;
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             applied = read.view().position().applied().value();
             answer = Answer.of(200).revision(read.revision());
         }
-        LogTail tail = replica.logTail().orElseThrow(() -> Outcomes.refusal(Replica.Refusal.NOT_READY));
+        LogTail tail = request.replica().logTail().orElseThrow(() -> Outcomes.refusal(Replica.Refusal.NOT_READY));
         tail.reserve(TAIL_BYTES);
         LogPage page = tail.read(after, PAGE_BYTES);
         if (!pages.tryAcquire()) {

@@ -1,17 +1,20 @@
 package dev.parley.http.api.maintenance;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.backup.ArchiveWriter;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock.Permit;
@@ -28,27 +31,33 @@ public final class BackupResource implements Resource {
     private static final String DUTY = "backup";
 
     private final String cluster;
-    private final Replica replica;
+
     private final Checkpoints checkpoints;
     private final Environment ambient;
     private final BackupLogResource log;
     private final Semaphore here = new Semaphore(1);
 
-    public BackupResource(String cluster, Replica replica, Checkpoints checkpoints, Environment ambient) {
+    public BackupResource(String cluster, Checkpoints checkpoints, Environment ambient) {
         this.cluster = cluster;
-        this.replica = replica;
+
         this.checkpoints = checkpoints;
         this.ambient = ambient;
-        this.log = new BackupLogResource(replica, ambient);
+        this.log = new BackupLogResource(ambient);
     }
 
     @Override
     public List<Route> routes() {
-        return Stream.concat(Stream.of(Route.of("/v1/backup", true).on("GET", this::get)), log.routes().stream())
+        return Stream.concat(
+                        Stream.of(Route.replicated(
+                                        "/v1/backup",
+                                        RouteRights.always(Need.ofCluster(Verb.MANAGE)),
+                                        AuditClass.CONTROL)
+                                .on("GET", this::get)),
+                        log.routes().stream())
                 .toList();
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         Params params = request.params(ReadLevel.NEWEST);
         ReadLevel level = ReadLevel.of(params);
         if (!here.tryAcquire()) {
@@ -56,7 +65,7 @@ public final class BackupResource implements Resource {
         }
         boolean taken = false;
         try {
-            Answer answer = backup(level, params.timeout());
+            Answer answer = backup(request, level, params.timeout());
             taken = true;
             return answer;
         } finally {
@@ -66,7 +75,7 @@ public final class BackupResource implements Resource {
         }
     }
 
-    private Answer backup(ReadLevel level, Duration timeout) {
+    private Answer backup(ApiRequest request, ReadLevel level, Duration timeout) {
         Permit turn = checkpoints
                 .turns()
                 .acquire(DUTY, timeout)
@@ -75,7 +84,7 @@ public final class BackupResource implements Resource {
                         () -> Problem.of(ProblemType.QUEUE_FULL, "Another node of the cluster is taking a backup."));
         boolean taken = false;
         try {
-            Answer answer = backup(level, timeout, turn);
+            Answer answer = backup(request, level, timeout, turn);
             taken = true;
             return answer;
         } finally {
@@ -85,10 +94,10 @@ public final class BackupResource implements Resource {
         }
     }
 
-    private Answer backup(ReadLevel level, Duration timeout, Permit turn) {
+    private Answer backup(ApiRequest request, ReadLevel level, Duration timeout, Permit turn) {
         Answer answer;
         Position least;
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             least = read.view().position();
             answer = read.markLevel(Answer.of(200));
         }

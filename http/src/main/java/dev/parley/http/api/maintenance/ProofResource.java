@@ -1,18 +1,20 @@
 package dev.parley.http.api.maintenance;
 
 import dev.parley.http.api.answer.Compaction;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.KeyRanges;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -25,7 +27,6 @@ import dev.parley.store.proof.RevisionTree;
 import dev.parley.store.proof.RevisionTree.Consistency;
 import dev.parley.store.proof.RevisionTree.Inclusion;
 import dev.parley.store.proof.RevisionTree.Root;
-import dev.parley.store.replica.Replica;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,27 +38,25 @@ public final class ProofResource implements Resource {
     private static final List<String> DIGEST_PARAMETERS =
             List.of("prefix", "start", "end", "consistency", "min_revision", "revision", "timeout");
 
-    private final Replica replica;
-
-    public ProofResource(Replica replica) {
-        this.replica = replica;
-    }
-
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/v1/proof", true).on("GET", this::inclusion),
-                Route.of("/v1/proof/consistency", true).on("GET", this::consistency),
-                Route.of("/v1/root", true).on("GET", this::root),
-                Route.of("/v1/digest", true).on("GET", this::digest));
+                Route.replicated("/v1/proof", RouteRights.ANY_USER, AuditClass.CONTROL)
+                        .on("GET", this::inclusion),
+                Route.replicated("/v1/proof/consistency", RouteRights.ANY_USER, AuditClass.CONTROL)
+                        .on("GET", this::consistency),
+                Route.replicated("/v1/root", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::root),
+                Route.replicated("/v1/digest", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .on("GET", this::digest));
     }
 
-    private Answer inclusion(Request request, String rest) {
+    private Answer inclusion(ApiRequest request, String rest) {
         Params params = request.params(with("revision", "of"));
         long revision = required(params, "revision", 1);
         Optional<Long> of = params.number("of", revision, Numbers.MAX);
-        try (OpenRead read = open(params, Math.max(revision, of.orElse(0L)))) {
-            requireRight(read, revision);
+        try (OpenRead read = open(request, params, Math.max(revision, of.orElse(0L)))) {
+            requireRight(request.caller(), read, revision);
             RevisionTree tree = new RevisionTree(read.view());
             requireThere(read, tree, "revision", revision);
             of.ifPresent(given -> requireThere(read, tree, "of", given));
@@ -82,8 +81,7 @@ public final class ProofResource implements Resource {
     }
 
     /** A proof names the keys of its revision, so it takes the right to read them all, or the cluster. */
-    private static void requireRight(OpenRead read, long revision) {
-        Caller caller = Caller.current();
+    private static void requireRight(Caller caller, OpenRead read, long revision) {
         Need cluster = Need.ofCluster(Verb.READ);
         boolean readsAll = !caller.may(cluster)
                 && read.view()
@@ -99,12 +97,12 @@ public final class ProofResource implements Resource {
         return change.keyspace() == Keyspace.KV && caller.may(Need.of(Verb.READ, AccessKind.KEY, change.key()));
     }
 
-    private Answer consistency(Request request, String rest) {
+    private Answer consistency(ApiRequest request, String rest) {
         Params params = request.params(with("from", "to"));
         long from = required(params, "from", 0);
         long to = required(params, "to", from);
-        try (OpenRead read = open(params, to)) {
-            requireRight(read, to);
+        try (OpenRead read = open(request, params, to)) {
+            requireRight(request.caller(), read, to);
             RevisionTree tree = new RevisionTree(read.view());
             requireThere(read, tree, "from", from);
             requireThere(read, tree, "to", to);
@@ -120,8 +118,8 @@ public final class ProofResource implements Resource {
         }
     }
 
-    private Answer root(Request request, String rest) {
-        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.PARAMETERS)).open(replica)) {
+    private Answer root(ApiRequest request, String rest) {
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.PARAMETERS)).open(request.replica())) {
             RevisionTree tree = new RevisionTree(read.view());
             requireThere(read, tree, "revision", read.revision());
             Root root = tree.root(read.revision());
@@ -133,10 +131,10 @@ public final class ProofResource implements Resource {
         }
     }
 
-    private Answer digest(Request request, String rest) {
+    private Answer digest(ApiRequest request, String rest) {
         Params params = request.params(DIGEST_PARAMETERS);
         KeyRange range = KeyRanges.of(params);
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             RevisionTree tree = new RevisionTree(read.view());
             requireThere(read, tree, "revision", read.revision());
             JsonWriter json = new JsonWriter(256);
@@ -155,10 +153,10 @@ public final class ProofResource implements Resource {
     }
 
     /** A state that, where the client takes an old one, has at least the revisions asked for. */
-    private OpenRead open(Params params, long revisionMax) {
+    private OpenRead open(ApiRequest request, Params params, long revisionMax) {
         ReadLevel level = ReadLevel.of(params);
         long least = level.stale() ? Math.max(level.revisionMin(), revisionMax) : level.revisionMin();
-        return new ReadLevel(level.stale(), least, Optional.empty(), level.timeout()).open(replica);
+        return new ReadLevel(level.stale(), least, Optional.empty(), level.timeout()).open(request.replica());
     }
 
     private static void requireThere(OpenRead read, RevisionTree tree, String field, long revision) {

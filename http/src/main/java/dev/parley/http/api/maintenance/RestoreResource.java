@@ -1,16 +1,19 @@
 package dev.parley.http.api.maintenance;
 
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
@@ -27,20 +30,21 @@ import java.util.function.LongSupplier;
  * many.
  */
 public final class RestoreResource implements Resource {
-    private final Replica replica;
+
     private final LongSupplier nanos;
 
-    public RestoreResource(Replica replica, LongSupplier nanos) {
-        this.replica = replica;
+    public RestoreResource(LongSupplier nanos) {
+
         this.nanos = nanos;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/restore", true).on("POST", this::restore));
+        return List.of(Route.replicated("/v1/restore", RouteRights.some(AccessKind.KEY), AuditClass.CONTROL)
+                .on("POST", this::restore));
     }
 
-    private Answer restore(Request request, String rest) {
+    private Answer restore(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -58,7 +62,7 @@ public final class RestoreResource implements Resource {
     /** How far it came. */
     private final class Run {
         private final WriteHeaders companions;
-        private final Request request;
+        private final ApiRequest request;
         private final Bytes content;
         private final long deadline;
         private long sent;
@@ -69,7 +73,7 @@ public final class RestoreResource implements Resource {
         private long lastRevision;
         private boolean replayed;
 
-        Run(WriteHeaders companions, Request request, Bytes content, long deadline) {
+        Run(WriteHeaders companions, ApiRequest request, Bytes content, long deadline) {
             this.companions = companions;
             this.request = request;
             this.content = content;
@@ -80,7 +84,7 @@ public final class RestoreResource implements Resource {
             Command.Restore command = whole;
             while (true) {
                 Duration left = Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
-                Result result = replica.submit(companions.part(command, request, content, sent), left);
+                Result result = request.replica().submit(companions.part(command, request, content, sent), left);
                 Outcome.Restored part = part(result, command);
                 add(part);
                 if (part.next().isEmpty()) {

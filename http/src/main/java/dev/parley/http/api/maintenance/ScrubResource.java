@@ -1,15 +1,16 @@
 package dev.parley.http.api.maintenance;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.proof.RevisionTree;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
@@ -33,12 +34,10 @@ public final class ScrubResource implements Resource {
 
     private static final Run NONE = new Run(false, 0, 0, List.of(), Optional.empty(), Optional.empty());
 
-    private final Replica replica;
     private final Checkpoints checkpoints;
     private final AtomicReference<Run> last = new AtomicReference<>(NONE);
 
-    public ScrubResource(Replica replica, Checkpoints checkpoints) {
-        this.replica = replica;
+    public ScrubResource(Checkpoints checkpoints) {
         this.checkpoints = checkpoints;
     }
 
@@ -77,12 +76,15 @@ public final class ScrubResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/scrub", false).on("POST", this::start).on("GET", this::get));
+        return List.of(Route.local("/v1/scrub", RouteRights.CLUSTER, AuditClass.CONTROL)
+                .on("POST", this::start)
+                .on("GET", this::get));
     }
 
-    private Answer start(Request request, String rest) {
+    private Answer start(ApiRequest request, String rest) {
         request.params(List.of());
-        StateView view = replica.view()
+        StateView view = request.replica()
+                .view()
                 .orElseThrow(() -> Problem.of(ProblemType.NOT_READY, "The node has no state to look at yet."));
         Run before = last.get();
         boolean mine = !before.running() && last.compareAndSet(before, Run.begun());
@@ -166,7 +168,7 @@ public final class ScrubResource implements Resource {
         }
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         request.params(List.of());
         return Answer.json(200, json());
     }

@@ -17,14 +17,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Makes the OpenAPI document of the routes, the types of problems, and the files in {@code openapi}. */
 final class ApiDescription {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
-    /** The etcd API has a description of its own. */
-    private static final Pattern ELSEWHERE = Pattern.compile("/internal/.*|/v3.*|/health|/version");
 
     private static final Map<String, String> STATUSES = Map.of(
             "101", "The connection becomes a WebSocket",
@@ -61,10 +57,6 @@ final class ApiDescription {
         return operations;
     }
 
-    static boolean describes(Route route) {
-        return !ELSEWHERE.matcher(route.template()).matches();
-    }
-
     ObjectNode document(String version, List<Route> routes) {
         ObjectNode document = JSON.objectNode().put("openapi", "3.1.0");
         document.putObject("info")
@@ -73,7 +65,7 @@ final class ApiDescription {
                 .put("version", version);
         ObjectNode paths = document.putObject("paths");
         for (Route route : routes) {
-            if (describes(route)) {
+            if (route.isDescribed()) {
                 ObjectNode path = paths.putObject(ExampleTarget.pathOf(route));
                 Set<String> methods = route.handlers().keySet();
                 methods.stream()

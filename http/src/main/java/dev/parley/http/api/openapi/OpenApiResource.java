@@ -1,10 +1,12 @@
 package dev.parley.http.api.openapi;
 
 import com.google.common.base.Suppliers;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,10 +26,11 @@ public final class OpenApiResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/openapi.json", false).on("GET", this::get));
+        return List.of(Route.local("/v1/openapi.json", RouteRights.CLUSTER, AuditClass.CONTROL)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         request.params(List.of());
         return Answer.of(200).body(Answer.JSON, document.get());
     }

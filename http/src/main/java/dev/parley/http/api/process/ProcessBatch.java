@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.ProcessWait;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonReader;
@@ -14,14 +17,13 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,17 +39,14 @@ public final class ProcessBatch implements Resource {
     private static final int BODY_BYTES_MAX = 8 << 20;
     private static final int ITEMS_MAX = 500;
 
-    private final Replica replica;
     private final ProcessService desk;
     private final ProcessWait waiting;
     private final String node;
     private final UnaryOperator<Problem> explained;
 
     /** @param explained adds to a problem what this node knows of it */
-    public ProcessBatch(
-            Replica replica, ProcessService desk, ProcessWait waiting, String node, UnaryOperator<Problem> explained) {
+    public ProcessBatch(ProcessService desk, ProcessWait waiting, String node, UnaryOperator<Problem> explained) {
         this.explained = explained;
-        this.replica = replica;
         this.desk = desk;
         this.waiting = waiting;
         this.node = node;
@@ -55,7 +54,8 @@ public final class ProcessBatch implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/processes:batch", true).on("POST", (request, rest) -> batch(request)));
+        return List.of(Route.replicated("/v1/processes:batch", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
+                .on("POST", (request, rest) -> batch(request)));
     }
 
     private record Item(String name, Optional<ProcessSpecification> specification, Optional<Problem> problem) {}
@@ -69,7 +69,7 @@ public final class ProcessBatch implements Resource {
         }
     }
 
-    private Answer batch(Request request) {
+    private Answer batch(ApiRequest request) {
         Duration timeout = request.onlyTimeout();
         long deadline = waiting.deadline(timeout);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -130,13 +130,13 @@ public final class ProcessBatch implements Resource {
     }
 
     private Done register(
-            Item item, int number, WriteHeaders companions, Request request, Bytes content, Duration timeout) {
+            Item item, int number, WriteHeaders companions, ApiRequest request, Bytes content, Duration timeout) {
         if (item.problem().isPresent()) {
             return refused(item, item.problem().get());
         }
         Command command =
                 new ProcessCommand.PutProcess(item.name(), item.specification().orElseThrow());
-        Result result = replica.submit(companions.part(command, request, content, number), timeout);
+        Result result = request.replica().submit(companions.part(command, request, content, number), timeout);
         boolean replayed = result instanceof Result.Decided(Outcome.Replayed again, long at);
         try {
             boolean created = ProcessResource.stored(result, command).created();
@@ -155,20 +155,20 @@ public final class ProcessBatch implements Resource {
     }
 
     /** What was there before the batch stays. What cannot be taken back now is told as what it is: registered. */
-    private List<Done> rolledBack(List<Done> done, WriteHeaders companions, Request request, Bytes content) {
+    private List<Done> rolledBack(List<Done> done, WriteHeaders companions, ApiRequest request, Bytes content) {
         List<Done> after = new ArrayList<>();
         for (Done each : done) {
             Command delete = new ProcessCommand.DeleteProcess(each.name());
             // Under the key, too: the same batch again must not delete what somebody else has registered since.
-            boolean isGone =
-                    each.isNew() && takeBack(companions.part(delete, request, content, ITEMS_MAX + after.size()));
+            boolean isGone = each.isNew()
+                    && takeBack(request, companions.part(delete, request, content, ITEMS_MAX + after.size()));
             after.add(isGone ? new Done(each.name(), 409, Optional.of(takenBack()), each.replayed()) : each);
         }
         return after;
     }
 
-    private boolean takeBack(Submission submission) {
-        return switch (replica.submit(submission, Params.TIMEOUT_DEFAULT)) {
+    private boolean takeBack(ApiRequest request, Submission submission) {
+        return switch (request.replica().submit(submission, Params.TIMEOUT_DEFAULT)) {
             case Result.Decided(Outcome.Replayed(long at, Outcome first), long now) -> isGone(first);
             case Result.Decided(Outcome outcome, long at) -> isGone(outcome);
             case Result.NotApplied refused -> false;
@@ -180,7 +180,7 @@ public final class ProcessBatch implements Resource {
         return outcome instanceof Outcome.ProcessDeleted || outcome instanceof Outcome.ProcessUnknown;
     }
 
-    private Answer answer(Request request, List<Done> done) {
+    private Answer answer(ApiRequest request, List<Done> done) {
         JsonWriter json = new JsonWriter(4 << 10);
         json.object().name("results").array();
         for (Done each : done) {
@@ -192,7 +192,8 @@ public final class ProcessBatch implements Resource {
             json.end();
         }
         json.endArray();
-        Answer answer = Answer.json(200, json.end()).revision(replica.status().revision());
+        Answer answer =
+                Answer.json(200, json.end()).revision(request.replica().status().revision());
         return done.stream().anyMatch(Done::replayed) ? answer.header(Outcomes.REPLAY, "true") : answer;
     }
 }

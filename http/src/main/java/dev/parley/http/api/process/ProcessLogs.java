@@ -7,20 +7,22 @@ import dev.parley.coordination.process.ProcessHost.LogLine;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.answer.ProcessAnswers;
 import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.EventWriter;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestIds;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
-import dev.parley.store.replica.Replica;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
@@ -47,7 +49,6 @@ public final class ProcessLogs implements Resource {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(3);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
 
-    private final Replica replica;
     private final ProcessService desk;
     private final String node;
     private final LongSupplier nanos;
@@ -58,14 +59,12 @@ public final class ProcessLogs implements Resource {
 
     /** @param secret the cluster's, as {@link InternalAnswers#SECRET_HEADER} has it */
     public ProcessLogs(
-            Replica replica,
             ProcessService desk,
             String node,
             PeerHttp peers,
             LongSupplier nanos,
             BooleanSupplier stopping,
             String secret) {
-        this.replica = replica;
         this.desk = desk;
         this.node = node;
         this.peers = peers;
@@ -77,10 +76,13 @@ public final class ProcessLogs implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.ofEvents("/v1/processes/<name>/logs", true).on("GET", this::logs));
+        return List.of(
+                Route.replicated("/v1/processes/<name>/logs", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
+                        .withEvents()
+                        .on("GET", this::logs));
     }
 
-    private Answer logs(Request request, String rest) {
+    private Answer logs(ApiRequest request, String rest) {
         String name = ResourceNames.ofPath(rest);
         Params params = request.params(List.of("lines", "node", "consistency", "min_revision", "timeout"));
         int lines = params.number("lines", 0, LINES_MAX)
@@ -88,7 +90,7 @@ public final class ProcessLogs implements Resource {
                 .intValue();
         Optional<String> wanted = params.text("node");
         wanted.ifPresent(text -> ResourceNames.requireName("node", text));
-        try (OpenRead read = ReadLevel.of(params).open(replica)) {
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             if (Processes.find(read.view(), name).isEmpty()) {
                 throw read.mark(ProcessAnswers.noSuchProcess(name));
             }

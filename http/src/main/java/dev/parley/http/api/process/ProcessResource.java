@@ -10,12 +10,15 @@ import dev.parley.coordination.process.cron.Cron;
 import dev.parley.coordination.process.cron.CronRun;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.answer.ProcessAnswers;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
@@ -23,7 +26,6 @@ import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
@@ -50,12 +52,10 @@ public final class ProcessResource implements Resource {
     private static final int LIMIT_MAX = 1_000;
     private static final int LOOKED_AT_A_TIME = 256;
 
-    private final Replica replica;
     private final ProcessService desk;
     private final ProcessWait waiting;
 
-    public ProcessResource(Replica replica, ProcessService desk, ProcessWait waiting) {
-        this.replica = replica;
+    public ProcessResource(ProcessService desk, ProcessWait waiting) {
         this.desk = desk;
         this.waiting = waiting;
     }
@@ -63,24 +63,34 @@ public final class ProcessResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.ofConditional("/v1/processes/<name>:stop")
+                Route.conditional(
+                                "/v1/processes/<name>:stop", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
                         .on("POST", (request, rest) -> steer(request, rest, Wish.STOP)),
-                Route.ofConditional("/v1/processes/<name>:restart")
+                Route.conditional(
+                                "/v1/processes/<name>:restart",
+                                RouteRights.named(AccessKind.PROCESS),
+                                AuditClass.CONTROL)
                         .on("POST", (request, rest) -> steer(request, rest, Wish.RESTART)),
-                Route.ofConditional("/v1/processes/<name>:migrate")
+                Route.conditional(
+                                "/v1/processes/<name>:migrate",
+                                RouteRights.named(AccessKind.PROCESS),
+                                AuditClass.CONTROL)
                         .on("POST", (request, rest) -> steer(request, rest, Wish.MIGRATE)),
-                Route.ofConditional("/v1/processes/<name>")
+                Route.conditional("/v1/processes/<name>", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
                         .on("PUT", this::put)
                         .on("GET", this::get)
                         .on("DELETE", this::delete),
-                Route.of("/v1/processes", true).on("GET", this::list),
-                Route.of("/v1/singletons/<name>", true).on("GET", this::get),
-                Route.ofConditional("/v1/singletons").on("POST", this::start));
+                Route.replicated("/v1/processes", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
+                        .on("GET", this::list),
+                Route.replicated("/v1/singletons/<name>", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
+                        .on("GET", this::get),
+                Route.conditional("/v1/singletons", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
+                        .on("POST", this::start));
     }
 
     // -- registering ----------------------------------------------------------------------------------------------
 
-    private Answer put(Request request, String rest) {
+    private Answer put(ApiRequest request, String rest) {
         String name = ResourceNames.ofPath(rest);
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
@@ -97,7 +107,7 @@ public final class ProcessResource implements Resource {
                         false,
                         List.of()));
         Command command = conditions.before(new ProcessCommand.PutProcess(name, specification));
-        Result result = replica.submit(companions.submission(command, request, content), timeout);
+        Result result = request.replica().submit(companions.submission(command, request, content), timeout);
         Outcome.ProcessStored stored = stored(result, command);
         Answer answer = answer(request, name, stored, ProcessWait.Goal.REGISTERED, waiting.deadline(timeout));
         return located(answer, result, stored, "/v1/processes/" + name);
@@ -115,7 +125,7 @@ public final class ProcessResource implements Resource {
         return new Singleton(new ProcessCommand.PutProcess(node.get("name").textValue(), specification), goal);
     }
 
-    private Answer start(Request request, String rest) {
+    private Answer start(ApiRequest request, String rest) {
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -124,7 +134,7 @@ public final class ProcessResource implements Resource {
         String name = singleton.command().name();
         Command command = conditions.before(singleton.command());
         long deadline = waiting.deadline(timeout);
-        Result result = replica.submit(companions.submission(command, request, content), timeout);
+        Result result = request.replica().submit(companions.submission(command, request, content), timeout);
         Outcome.ProcessStored stored = stored(result, command);
         Answer answer = answer(request, name, stored, singleton.goal(), deadline);
         return located(answer, result, stored, "/v1/singletons/" + name);
@@ -132,7 +142,7 @@ public final class ProcessResource implements Resource {
 
     /** 201 or, of one that was registered before, 200; 202 when it is not as far as the client wants it. */
     private Answer answer(
-            Request request, String name, Outcome.ProcessStored stored, ProcessWait.Goal goal, long deadline) {
+            ApiRequest request, String name, Outcome.ProcessStored stored, ProcessWait.Goal goal, long deadline) {
         return switch (request.waits().during(() -> waiting.await(name, goal, deadline))) {
             case Progress.Known(ProcessStatus process, long revision, boolean reached) -> {
                 int status = !stored.created() ? 200 : reached && goal != ProcessWait.Goal.NONE ? 201 : 202;
@@ -183,7 +193,7 @@ public final class ProcessResource implements Resource {
 
     // -- steering -------------------------------------------------------------------------------------------------
 
-    private Answer steer(Request request, String rest, Wish wish) {
+    private Answer steer(ApiRequest request, String rest, Wish wish) {
         String name = ResourceNames.ofPath(rest);
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
@@ -191,7 +201,7 @@ public final class ProcessResource implements Resource {
         Bytes content = request.body(BODY_BYTES_MAX);
         String node = content.size() == 0 ? "" : JsonObject.read(request, content, body -> node(body, wish));
         Command command = conditions.before(new ProcessCommand.SteerProcess(name, wish, node));
-        return companions.write(replica, command, request, content, timeout);
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     /** Empty when it is left open. */
@@ -204,20 +214,20 @@ public final class ProcessResource implements Resource {
         return node;
     }
 
-    private Answer delete(Request request, String rest) {
+    private Answer delete(ApiRequest request, String rest) {
         Command command = Conditions.of(request).before(new ProcessCommand.DeleteProcess(ResourceNames.ofPath(rest)));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(replica, command, request, Bytes.EMPTY, timeout);
+        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 
     // -- looking --------------------------------------------------------------------------------------------------
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         String name = ResourceNames.ofPath(rest);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             Optional<ProcessStatus> standing =
                     Processes.find(read.view(), name).map(process -> ProcessStatus.of(read.view(), process));
             read.require(conditions, standing.map(ProcessStatus::revision).orElse(0L));
@@ -243,10 +253,10 @@ public final class ProcessResource implements Resource {
         return Answer.json(status, json).etag(standing.revision());
     }
 
-    private Answer list(Request request, String rest) {
+    private Answer list(ApiRequest request, String rest) {
         Params params = request.params(
                 List.of("tag", "node", "state", "limit", "after", "consistency", "min_revision", "timeout"));
-        Caller caller = Caller.current();
+        Caller caller = request.caller();
         Predicate<ProcessStatus> filter = filter(params)
                 .and(status -> caller.sees(AccessKind.PROCESS, status.process().name()));
         int limit = params.number("limit", 1, LIMIT_MAX)
@@ -257,7 +267,7 @@ public final class ProcessResource implements Resource {
             ResourceNames.requireName("after", after);
         }
         ReadLevel level = ReadLevel.of(params);
-        try (OpenRead read = level.open(replica)) {
+        try (OpenRead read = level.open(request.replica())) {
             List<ProcessStatus> found = find(read.view(), filter, after, limit + 1);
             boolean more = found.size() > limit;
             List<ProcessStatus> page = more ? found.subList(0, limit) : found;

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,10 +41,8 @@ public final class Caller {
         }
     }
 
-    /** Somebody whose rights do not count, because the cluster enforces none. */
+    /** The caller of a request that arrives while access control is off. Once it is enforced, this caller's requests are refused. */
     public static final Caller ANYBODY = new Caller("", (user, need, asks) -> Optional.empty());
-
-    private static final ThreadLocal<Caller> CURRENT = ThreadLocal.withInitial(() -> ANYBODY);
 
     private final String user;
     private final boolean mistaken;
@@ -115,40 +112,6 @@ public final class Caller {
     /** Whether a token was shown that counts for nothing. */
     public boolean isMistaken() {
         return mistaken;
-    }
-
-    /** On whose behalf this thread works. */
-    public static Caller current() {
-        return CURRENT.get();
-    }
-
-    /** Runs something on behalf of this caller. */
-    public void run(Runnable work) {
-        Caller former = enter();
-        try {
-            work.run();
-        } finally {
-            CURRENT.set(former);
-        }
-    }
-
-    /** As {@link #run}, for whoever runs the work later. A thread that is started for a request does not know its caller by itself. */
-    public <T> Supplier<T> onBehalf(Supplier<T> work) {
-        return () -> {
-            Caller former = enter();
-            try {
-                return work.get();
-            } finally {
-                CURRENT.set(former);
-            }
-        };
-    }
-
-    /** @return the former caller of the thread */
-    private Caller enter() {
-        Caller former = CURRENT.get();
-        CURRENT.set(this);
-        return former;
     }
 
     public String user() {

@@ -1,32 +1,38 @@
 package dev.parley.http.api.resource;
 
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A path of the API and the handler of each method.
- *
- * @param template the path as the reference writes it. A placeholder such as {@code <id>} stands for one segment; {@code <key>},
- *     {@code <path>} and {@code <prefix>} stand at the end and take everything that follows
- * @param agreed whether it shows or changes the replicated state, so that every answer names a store revision
- * @param conditional whether its writes heed {@code If-Match} and {@code If-None-Match}; other routes refuse them
- * @param events whether {@code GET} may answer with a stream of events, which a client can go on with later
- * @param handlers by method
+ * A path of the API: who may use it, how it is audited, and the handler of each method. A route cannot be created without its rights and its
+ * audit class. It does not change once its resource has returned it.
  */
-public record Route(
-        String template, boolean agreed, boolean conditional, boolean events, Map<String, Handling> handlers) {
+public final class Route {
     private static final List<String> TAKES_REST = List.of("<key>", "<path>", "<prefix>");
+
+    private final String template;
+    private final boolean agreed;
+    private final boolean conditional;
+    private final RouteRights rights;
+    private final Function<Request, AuditClass> auditClass;
+    private final Map<String, Handling> handlers = new TreeMap<>();
+    private boolean events;
+    private boolean described = true;
+    private Predicate<Request> exists = request -> true;
 
     /** Serves one method of one resource. */
     @FunctionalInterface
     public interface Handler {
         /** @param rest what the placeholders matched, raw and joined by slashes; empty when the template has none */
-        Answer answer(Request request, String rest);
+        Answer answer(ApiRequest request, String rest);
     }
 
     /** Serves one method of one resource without a thread that waits, because so many requests are of this kind. */
@@ -37,7 +43,7 @@ public record Route(
          *
          * @return what makes the answer, as soon as that is possible; it may wait only when the request is a read
          */
-        CompletionStage<Supplier<Answer>> answer(Request request, String rest);
+        CompletionStage<Supplier<Answer>> answer(ApiRequest request, String rest);
     }
 
     /** How a method is served. */
@@ -48,23 +54,55 @@ public record Route(
         record Prompt(PromptHandler handler) implements Handling {}
     }
 
-    public static Route of(String template, boolean agreed) {
-        return new Route(template, agreed, false, false, new TreeMap<>());
+    private Route(
+            String template,
+            boolean agreed,
+            boolean conditional,
+            RouteRights rights,
+            Function<Request, AuditClass> auditClass) {
+        this.template = template;
+        this.agreed = agreed;
+        this.conditional = conditional;
+        this.rights = rights;
+        this.auditClass = auditClass;
     }
 
-    /** A route with a stream of events. */
-    public static Route ofEvents(String template, boolean agreed) {
-        return new Route(template, agreed, false, true, new TreeMap<>());
+    /** A route that reads or changes the replicated state. Every response names a store revision. */
+    public static Route replicated(String template, RouteRights rights, AuditClass audit) {
+        return new Route(template, true, false, rights, request -> audit);
     }
 
-    /** A route whose writes heed preconditions. */
-    public static Route ofConditional(String template) {
-        return new Route(template, true, true, false, new TreeMap<>());
+    /** As {@link #replicated}, and its writes honor {@code If-Match} and {@code If-None-Match}. Other routes refuse these headers. */
+    public static Route conditional(String template, RouteRights rights, AuditClass audit) {
+        return new Route(template, true, true, rights, request -> audit);
     }
 
-    /** Whether the last placeholder takes everything that follows, slashes and colons included. */
-    public boolean takesRest() {
-        return TAKES_REST.stream().anyMatch(template::endsWith);
+    /** A route whose responses do not belong to a store revision, such as the status of one node. */
+    public static Route local(String template, RouteRights rights, AuditClass audit) {
+        return new Route(template, false, false, rights, request -> audit);
+    }
+
+    /** A route that carries remote procedure calls. Each call checks its own permissions and reports itself to the audit log. */
+    public static Route ofCalls(String template, Function<Request, AuditClass> audit) {
+        return new Route(template, false, false, RouteRights.perCall(), audit);
+    }
+
+    /** Declares that {@code GET} may respond with a stream of events, which a client can resume later. */
+    public Route withEvents() {
+        events = true;
+        return this;
+    }
+
+    /** Leaves the route out of the OpenAPI document. */
+    public Route undescribed() {
+        described = false;
+        return this;
+    }
+
+    /** Hides the route from other requests, which are answered as if the path did not exist. */
+    public Route onlyFor(Predicate<Request> requests) {
+        exists = requests;
+        return this;
     }
 
     /** Adds the handler of a method. That of GET also serves HEAD. */
@@ -83,6 +121,54 @@ public record Route(
             handlers.put("HEAD", handler);
         }
         return this;
+    }
+
+    /**
+     * The path as the reference, the metrics and the audit log write it. A placeholder such as {@code <id>} stands for one segment.
+     * {@code <key>}, {@code <path>} and {@code <prefix>} come last and match the rest of the path.
+     */
+    public String template() {
+        return template;
+    }
+
+    /** Whether the last placeholder takes everything that follows, slashes and colons included. */
+    public boolean takesRest() {
+        return TAKES_REST.stream().anyMatch(template::endsWith);
+    }
+
+    /** Whether every response names a store revision. */
+    public boolean agreed() {
+        return agreed;
+    }
+
+    public boolean conditional() {
+        return conditional;
+    }
+
+    public boolean events() {
+        return events;
+    }
+
+    /** Whether the OpenAPI document lists the route. */
+    public boolean isDescribed() {
+        return described && rights.openness() != RouteRights.Openness.NODES;
+    }
+
+    public boolean existsFor(Request request) {
+        return exists.test(request);
+    }
+
+    public RouteRights rights() {
+        return rights;
+    }
+
+    public AuditClass auditClass(Request request) {
+        return auditClass.apply(request);
+    }
+
+    /** The handlers by method. */
+    public Map<String, Handling> handlers() {
+        return handlers;
     }
 
     /** The value of the header {@code Allow}. */

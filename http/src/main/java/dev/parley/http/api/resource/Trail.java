@@ -1,5 +1,6 @@
 package dev.parley.http.api.resource;
 
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.AuditEntry;
 import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.Answer;
@@ -19,7 +20,7 @@ import java.util.function.LongSupplier;
  */
 public final class Trail {
     /** Of a request that nobody writes down. */
-    public static final Trail NONE = new Trail(AuditLog.NONE, () -> 0, "", new From("", "", ""));
+    public static final Trail NONE = new Trail(AuditLog.NONE, () -> 0, "", AuditClass.NONE, new From("", "", ""));
 
     private static final int OBJECTS_MAX = 10;
 
@@ -28,6 +29,7 @@ public final class Trail {
 
     private final AuditLog log;
     private final LongSupplier epochMillis;
+    private final AuditClass routeClass;
     private final From from;
 
     // Guarded by this.
@@ -41,7 +43,8 @@ public final class Trail {
     private String user = "";
     private long revision;
 
-    public Trail(AuditLog log, LongSupplier epochMillis, String route, From from) {
+    public Trail(AuditLog log, LongSupplier epochMillis, String route, AuditClass routeClass, From from) {
+        this.routeClass = routeClass;
         this.log = log;
         this.epochMillis = epochMillis;
         this.route = route;
@@ -51,14 +54,14 @@ public final class Trail {
     /**
      * Says what is served, before it is.
      *
-     * @param name a route as the reference writes it, or a call of the etcd API
+     * @param name a route as the reference writes it, or the name of a remote procedure call
      * @throws Problem when it cannot be written down, and must be
      */
-    public void serve(String name, boolean changes) {
+    public void serve(String name, AuditClass subject, boolean changes) {
         if (this == NONE) {
             return;
         }
-        boolean covered = log.covers(name, changes);
+        boolean covered = log.covers(subject, changes);
         synchronized (this) {
             route = name;
             isServed = true;
@@ -179,7 +182,7 @@ public final class Trail {
             return false;
         }
         hasEnded = true;
-        return refused || status == 401 || status == 403 || (isServed ? isCovered : log.covers(route, false));
+        return refused || status == 401 || status == 403 || (isServed ? isCovered : log.covers(routeClass, false));
     }
 
     private synchronized AuditEntry.Answered entry(int status) {

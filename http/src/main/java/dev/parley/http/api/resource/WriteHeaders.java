@@ -123,9 +123,9 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
     }
 
     /** Whether a request with this idempotency key was answered before, so that its answer will be repeated. */
-    public boolean isAnswered(MapView view) {
+    public boolean isAnswered(Caller caller, MapView view) {
         return idempotencyKey
-                .filter(key -> RememberedAnswers.has(view, Caller.current().scoped(key)))
+                .filter(key -> RememberedAnswers.has(view, caller.scoped(key)))
                 .isPresent();
     }
 

@@ -2,13 +2,15 @@ package dev.parley.http.api.spring;
 
 import dev.parley.http.api.config.ApplicationReads;
 import dev.parley.http.api.config.NameLists;
-import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.Protocol;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.Scalar;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
@@ -23,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code /spring/<application>/<profiles>}: the layers of an application as the property sources of a Spring environment. */
-public final class SpringResource implements Resource {
+public final class SpringResource implements Protocol {
     /** Clients send the default branch of a git repository as their label. Both common names mean the present state. */
     private static final Set<String> LABELS = Set.of("main", "master");
 
@@ -38,11 +40,22 @@ public final class SpringResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("/spring/<application>/<profiles>", true).on("GET", this::environment),
-                Route.of("/spring/<application>/<profiles>/<label>", true).on("GET", this::environment));
+                Route.replicated("/spring/<application>/<profiles>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
+                        .on("GET", this::environment),
+                Route.replicated(
+                                "/spring/<application>/<profiles>/<label>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
+                        .on("GET", this::environment));
     }
 
-    private Answer environment(Request request, String rest) {
+    /** Clients send {@code spring.cloud.config.token} in a header of their own. */
+    @Override
+    public Optional<String> credentials(Request request) {
+        return request.path().startsWith("/spring/")
+                ? request.firstHeader("X-Config-Token").map(token -> "Bearer " + token)
+                : Optional.empty();
+    }
+
+    private Answer environment(ApiRequest request, String rest) {
         String[] segments = ResourceNames.segments(rest);
         List<String> applications = NameLists.applications(decode(segments[0]), SpringResource::malformed);
         List<String> profiles = NameLists.profiles(decode(segments[1]), SpringResource::malformed);

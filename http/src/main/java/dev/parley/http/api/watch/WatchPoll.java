@@ -20,8 +20,8 @@ record WatchPoll(WatchStream.Parts parts, WatchedRange range, WatchFeed feed) {
 
     Answer answer(Duration wait) {
         long deadline = parts.nanos().getAsLong() + wait.toNanos();
-        try (Watcher watcher =
-                parts.watches().open(WatcherRegistry.Kind.LONG_POLL, range, feed, parts.openedAtMillis())) {
+        try (Watcher watcher = parts.watches()
+                .open(parts.caller(), WatcherRegistry.Kind.LONG_POLL, range, feed, parts.openedAtMillis())) {
             while (true) {
                 Optional<Answer> found = look();
                 if (found.isPresent()) {

@@ -1,13 +1,16 @@
 package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
@@ -55,26 +58,34 @@ public final class WatchResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.ofEvents("/v1/watch", true).on("GET", (request, rest) -> get(request, Keyspace.KV)),
-                Route.of("/v1/watch/ws", true).on("GET", this::socket),
-                Route.ofEvents("/v1/config-watch", true).on("GET", (request, rest) -> get(request, Keyspace.CONFIG)));
+                Route.replicated("/v1/watch", RouteRights.range(AccessKind.KEY), AuditClass.CONTROL)
+                        .withEvents()
+                        .on("GET", (request, rest) -> get(request, Keyspace.KV)),
+                Route.replicated("/v1/watch/ws", RouteRights.ANY_USER, AuditClass.CONTROL)
+                        .on("GET", this::socket),
+                Route.replicated("/v1/config-watch", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                        .withEvents()
+                        .on("GET", (request, rest) -> get(request, Keyspace.CONFIG)));
     }
 
-    private Answer socket(Request request, String rest) {
+    private Answer socket(ApiRequest request, String rest) {
         // Each watch is judged when it is asked for. Those who could have none get no socket.
-        Caller caller = Caller.current();
+        Caller caller = request.caller();
         Need ledgers = new Need.Somewhere(Verb.READ, AccessKind.LEDGER);
         if (!caller.may(ledgers)) {
             caller.require(new Need.Somewhere(Verb.READ, AccessKind.KEY));
         }
         request.params(List.of());
-        return Answer.socket(request, new WatchSocket(new WatchSocket.Parts(desk, request.id(), node)));
+        return Answer.socket(
+                request,
+                new WatchSocket(
+                        new WatchSocket.Parts(desk.on(request.replica()), request.caller(), request.id(), node)));
     }
 
     /** Where a watch begins, and who said so. */
     private record From(long revision, String field) {}
 
-    private Answer get(Request request, Keyspace keyspace) {
+    private Answer get(ApiRequest request, Keyspace keyspace) {
         boolean config = keyspace == Keyspace.CONFIG;
         Params params = request.params(config ? CONFIG_PARAMETERS : PARAMETERS);
         WatchedRange range = config ? WatchedRange.ofConfig(params) : WatchedRange.of(params);
@@ -90,9 +101,10 @@ public final class WatchResource implements Resource {
         if (initial && (wait.isPresent() || params.has("from"))) {
             throw Problem.parameter("initial", "initial is for a stream that begins now, without from.");
         }
-        WatchService seen = config ? desk.on(clients.seenBy(request, params, desk.replica())) : desk;
+        WatchService seen = desk.on(config ? clients.seenBy(request, params, request.replica()) : request.replica());
         try (OpenRead read = ReadLevel.of(params).beginning(from.isPresent()).open(seen.replica())) {
-            WatchFeed feed = new KeyFeed(new WatchCursor(watch, start(read, from)), events, seen == desk);
+            WatchFeed feed =
+                    new KeyFeed(new WatchCursor(watch, start(read, from)), events, seen.replica() == request.replica());
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();

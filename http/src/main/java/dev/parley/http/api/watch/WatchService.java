@@ -1,5 +1,6 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.WatchedRange;
@@ -45,13 +46,14 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
      * @param snapshot comes first on a stream; the feed begins behind it
      */
     public Answer answer(
-            Request request,
+            ApiRequest request,
             OpenRead read,
             WatchedRange range,
             WatchFeed feed,
             Optional<Duration> wait,
             Optional<WatchSnapshot> snapshot) {
         WatchStream.Parts parts = new WatchStream.Parts(
+                request.caller(),
                 replica,
                 watches,
                 ambient.nanos(),

@@ -35,7 +35,7 @@ final class WatchSocket implements WebSocketHandler {
     private static final int MESSAGE_BYTES_MAX = 64 << 10;
     private static final int HEARTBEATS_MISSED_MAX = 2;
     /** @param requestId of the handshake */
-    record Parts(WatchService desk, String requestId, String node) {
+    record Parts(WatchService desk, Caller caller, String requestId, String node) {
         Replica replica() {
             return desk.replica();
         }
@@ -145,7 +145,7 @@ final class WatchSocket implements WebSocketHandler {
             throw Problem.field(body.pointer("id"), "This id is in use on this connection; its watch goes on.");
         }
         SocketFeeds.Wanted wanted = SocketFeeds.read(body, parts.replica());
-        Runnable right = Caller.current().hold(wanted.need());
+        Runnable right = parts.caller().hold(wanted.need());
         try {
             begin(id, wanted.open().get(), right);
         } catch (Problem refused) {
@@ -160,6 +160,7 @@ final class WatchSocket implements WebSocketHandler {
         Watcher watcher = parts.desk()
                 .watches()
                 .open(
+                        parts.caller(),
                         WatcherRegistry.Kind.WEBSOCKET,
                         wanted.range(),
                         wanted.feed(),

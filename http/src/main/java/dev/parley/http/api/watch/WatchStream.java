@@ -1,5 +1,6 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.EventWriter;
 import dev.parley.http.api.resource.WatchedRange;
 import dev.parley.http.message.Answer;
@@ -32,6 +33,7 @@ final class WatchStream implements Answer.Stream {
      * @param clientGone whether the client hung up
      */
     record Parts(
+            Caller caller,
             Replica replica,
             WatcherRegistry watches,
             LongSupplier nanos,
@@ -56,7 +58,8 @@ final class WatchStream implements Answer.Stream {
         this.feed = feed;
         this.form = feed.form();
         this.snapshot = snapshot;
-        this.watcher = parts.watches().open(WatcherRegistry.Kind.SSE, range, feed, parts.openedAtMillis());
+        this.watcher =
+                parts.watches().open(parts.caller(), WatcherRegistry.Kind.SSE, range, feed, parts.openedAtMillis());
     }
 
     @Override

@@ -51,16 +51,16 @@ public final class WatcherRegistry {
     }
 
     /** The caller closes it. */
-    Watcher open(Kind kind, WatchedRange range, WatchFeed feed, long nowMillis) {
-        return open(kind, range, feed, nowMillis, () -> false);
+    Watcher open(Caller caller, Kind kind, WatchedRange range, WatchFeed feed, long nowMillis) {
+        return open(caller, kind, range, feed, nowMillis, () -> false);
     }
 
     /**
      * @param over ends this one; wake it after
      * @throws dev.parley.http.message.Problem when the user watches as much as there may be
      */
-    Watcher open(Kind kind, WatchedRange range, WatchFeed feed, long nowMillis, BooleanSupplier over) {
-        Runnable giveBack = Caller.current().take(UserLimit.WATCHES);
+    Watcher open(Caller caller, Kind kind, WatchedRange range, WatchFeed feed, long nowMillis, BooleanSupplier over) {
+        Runnable giveBack = caller.take(UserLimit.WATCHES);
         Entry entry = new Entry(ids.incrementAndGet(), kind, range, nowMillis);
         Watcher watcher = new Watcher(entry, feed, () -> stopping.getAsBoolean() || over.getAsBoolean(), closed -> {
             open.remove(entry.id());

@@ -1,33 +1,33 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Request;
 import dev.parley.http.message.Times;
-import dev.parley.store.replica.Replica;
 import java.util.List;
 
 /** {@code /v1/watches}: who watches through this node. */
 public final class WatchesResource implements Resource {
-    private final Replica replica;
     private final WatcherRegistry watches;
 
-    public WatchesResource(Replica replica, WatcherRegistry watches) {
-        this.replica = replica;
+    public WatchesResource(WatcherRegistry watches) {
         this.watches = watches;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.of("/v1/watches", false).on("GET", this::get));
+        return List.of(Route.local("/v1/watches", RouteRights.CLUSTER, AuditClass.CONTROL)
+                .on("GET", this::get));
     }
 
-    private Answer get(Request request, String rest) {
+    private Answer get(ApiRequest request, String rest) {
         request.params(List.of());
         List<Watcher> open = watches.list();
-        long revision = replica.status().revision();
+        long revision = request.replica().status().revision();
         JsonWriter json = new JsonWriter(4 << 10);
         json.object().name("count").number(open.size());
         json.name("items").array();

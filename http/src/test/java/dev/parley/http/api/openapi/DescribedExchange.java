@@ -103,7 +103,7 @@ public final class DescribedExchange {
             String method, String target, byte[] body, List<String> headers, HttpReply reply) {
         String[] pathAndQuery = target.split("\\?", 2);
         Optional<Route> route = ROUTER.find(pathAndQuery[0]).map(Router.Match::route);
-        boolean elsewhere = route.isPresent() && !ApiDescription.describes(route.get());
+        boolean elsewhere = route.isPresent() && !route.get().isDescribed();
         if (elsewhere || method.equals("OPTIONS") && reply.status() < 400) {
             return List.of();
         }

@@ -118,11 +118,9 @@ class OpenApiTest {
 
     private static Map<String, Route> routes() {
         Map<String, Route> routes = new TreeMap<>();
-        TestServer.routes().stream()
-                .filter(ApiDescription::describes)
-                .forEach(route -> route.handlers().keySet().stream()
-                        .filter(method -> !method.equals("HEAD"))
-                        .forEach(method -> routes.put(method + " " + route.template(), route)));
+        TestServer.routes().stream().filter(Route::isDescribed).forEach(route -> route.handlers().keySet().stream()
+                .filter(method -> !method.equals("HEAD"))
+                .forEach(method -> routes.put(method + " " + route.template(), route)));
         return routes;
     }
 

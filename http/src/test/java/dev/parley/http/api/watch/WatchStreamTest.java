@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.WatchedRange;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
@@ -40,7 +41,7 @@ class WatchStreamTest {
         // each look at the clock takes a second
         LongSupplier clock = () -> nanos.addAndGet(1_000_000_000L);
         return new WatchStream(
-                new WatchStream.Parts(replica, watches, clock, 0, Duration.ofSeconds(3), () -> false),
+                new WatchStream.Parts(Caller.ANYBODY, replica, watches, clock, 0, Duration.ofSeconds(3), () -> false),
                 new WatchedRange(range, List.of()),
                 new KeyFeed(
                         new WatchCursor(new Watch(range, Watch.Filter.ALL), from),

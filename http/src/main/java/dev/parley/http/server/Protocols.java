@@ -1,0 +1,60 @@
+package dev.parley.http.server;
+
+import dev.parley.http.api.NodeServices;
+import dev.parley.http.api.Routes;
+import dev.parley.http.api.access.AccessControl;
+import dev.parley.http.api.cluster.Meters;
+import dev.parley.http.api.openapi.OpenApiResource;
+import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.resource.Protocol;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.spring.SpringResource;
+import dev.parley.http.api.watch.WatcherRegistry;
+import dev.parley.http.etcd.EtcdApi;
+import dev.parley.http.etcd.EtcdNode;
+import dev.parley.http.etcd.GatewayResource;
+import dev.parley.http.message.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The protocols that a node speaks. This is the only place that lists them.
+ *
+ * @param routes of all protocols, and of their OpenAPI document
+ * @param etcd the calls that both etcd's JSON gateway and gRPC serve
+ */
+record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd) {
+    static Protocols of(
+            HttpConfig config, NodeServices node, WatcherRegistry watches, Meters meters, AccessControl access) {
+        Routes parley = new Routes(config, node, watches, meters, access);
+        EtcdApi etcd = etcd(config, node, watches, access);
+        List<Protocol> all = List.of(parley, new SpringResource(parley.applications()), new GatewayResource(etcd));
+        List<Route> routes = new ArrayList<>();
+        all.forEach(protocol -> routes.addAll(protocol.routes()));
+        routes.addAll(new OpenApiResource(config.version(), List.copyOf(routes)).routes());
+        return new Protocols(all, List.copyOf(routes), etcd);
+    }
+
+    static EtcdApi etcd(HttpConfig config, NodeServices node, WatcherRegistry watches, AccessControl access) {
+        return new EtcdApi(new EtcdNode(
+                config.node(),
+                config.cluster(),
+                node.replica(),
+                node.facts(),
+                node.environment(),
+                watches,
+                node.checkpoints().scratch(),
+                config.limits(),
+                access));
+    }
+
+    /** The credentials of a request, in the syntax of the {@code Authorization} header. */
+    Optional<String> credentials(Request request) {
+        Optional<String> found = request.firstHeader("Authorization");
+        for (int i = 0; found.isEmpty() && i < all.size(); i++) {
+            found = all.get(i).credentials(request);
+        }
+        return found;
+    }
+}
