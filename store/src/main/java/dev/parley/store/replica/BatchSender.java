@@ -18,6 +18,7 @@ final class BatchSender {
     private final int batchBytesMax;
     private final Rhythm rhythm = new Rhythm();
     private boolean barrierWanted;
+    private int padding;
 
     BatchSender(ProposeQueue queue, Pipeline pipeline, ReadBarriers barriers, int batchBytesMax) {
         this.queue = queue;
@@ -32,6 +33,13 @@ final class BatchSender {
         PendingRequest proposal = new PendingRequest(
                 submission, EntryCodec.encodeSubmission(submission), PendingRequest.NO_DEADLINE, whenKnown);
         queue.offer(proposal).ifPresent(why -> proposal.answer(new Result.NotApplied(why)));
+    }
+
+    /** Appends this many empty batches, several at a time. Does nothing while earlier padding is still being sent. */
+    void pad(int entries) {
+        if (padding == 0) {
+            padding = entries;
+        }
     }
 
     /** Has an append sent soon, although no read waits for it: it shows how current this node is. */
@@ -75,11 +83,14 @@ final class BatchSender {
     }
 
     private void sendWhatFits(long nowNanos, long wallMillis) {
-        while (queue.hasSendable(nowNanos) && isBatchDue(nowNanos)) {
+        while (queue.hasSendable() && isBatchDue(nowNanos)) {
             send(nowNanos, wallMillis);
         }
-        if (!queue.hasSendable(nowNanos) && isBarrierWanted() && pipeline.hasRoomForBarrier()) {
+        if (!queue.hasSendable() && isBarrierWanted() && pipeline.hasRoomForBarrier()) {
             send(nowNanos, wallMillis);
+        }
+        for (; padding > 0 && pipeline.hasRoomForPadding(); padding--) {
+            pipeline.sendNew(List.of(), nowNanos, wallMillis);
         }
     }
 
@@ -92,7 +103,7 @@ final class BatchSender {
     private void send(long nowNanos, long wallMillis) {
         barrierWanted = false;
         rhythm.sent(waiting(), nowNanos);
-        pipeline.sendNew(queue.take(batchBytesMax, nowNanos), nowNanos, wallMillis);
+        pipeline.sendNew(queue.take(batchBytesMax), nowNanos, wallMillis);
     }
 
     private int waiting() {

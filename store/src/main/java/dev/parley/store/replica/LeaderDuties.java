@@ -1,5 +1,6 @@
 package dev.parley.store.replica;
 
+import java.util.function.IntConsumer;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Limits;
@@ -55,6 +56,7 @@ final class LeaderDuties {
     private final LeaseExpiry leases;
     private final TrimPolicy trimPolicy = new TrimPolicy();
     private final NodeDuties.Proposer proposer;
+    private final IntConsumer padLog;
     private final ReplicatedLog log;
     private final long logBytesPressed;
     private final ReplicaConfig.History history;
@@ -70,12 +72,13 @@ final class LeaderDuties {
     private long collectedUpTo;
     private boolean ticking;
     private boolean trimming;
-    private boolean passing;
     private boolean compacting;
     private boolean raising;
     private boolean counting;
 
-    LeaderDuties(NodeDuties.Proposer proposer, ReplicatedLog log, ReplicaConfig config) {
+    /** @param padLog appends that many empty entries */
+    LeaderDuties(NodeDuties.Proposer proposer, IntConsumer padLog, ReplicatedLog log, ReplicaConfig config) {
+        this.padLog = padLog;
         this.leases = new LeaseExpiry(proposer);
         this.proposer = proposer;
         this.log = log;
@@ -145,26 +148,11 @@ final class LeaderDuties {
             trimming = true;
             proposer.propose(new LeaderCommand.Trim(epoch, upTo), result -> trimming = false);
         }
-        if (pressed && !passing && appliedIndex - trimmed < ENTRIES_PASSING) {
-            passing = true;
-            pass(trimmed, ENTRIES_PASSING);
+        // A few dozen large entries fill the log, but the newest entries are never trimmed. Without padding behind them, they would
+        // keep the log full for good.
+        if (pressed && appliedIndex - trimmed < ENTRIES_PASSING) {
+            padLog.accept((int) (ENTRIES_PASSING - (appliedIndex - trimmed)));
         }
-    }
-
-    /**
-     * Adds small entries, one after the other. A few dozen large ones fill the log, but the newest entries are never trimmed: without
-     * others behind them they would keep it full, and clients out of it, for good.
-     */
-    private void pass(long trimmed, int count) {
-        proposer.propose(
-                new LeaderCommand.Trim(epoch, trimmed),
-                result -> { // which changes nothing
-                    if (count > 1 && result instanceof Result.Decided) {
-                        pass(trimmed, count - 1);
-                    } else {
-                        passing = false;
-                    }
-                });
     }
 
     /** Deletes the entries that the applied state no longer needs. */

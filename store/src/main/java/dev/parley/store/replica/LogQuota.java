@@ -4,39 +4,54 @@ import dev.parley.store.command.Command.SystemCommand;
 import java.time.Duration;
 
 /**
- * How full the untrimmed log is, and what may still be proposed. The last fifth is reserved for commands of the cluster,
- * because trimming the log takes entries too. Before that commands of clients wait for a while, so that a load that is faster than
- * the tables are written is slowed and not refused. Confined to the owner thread.
+ * Tracks how full the untrimmed log is, and decides what may still be proposed.
+ *
+ * <p>From seven tenths of the limit on, client commands wait in the queue for as long as trimming makes progress. A load that is faster
+ * than the tables are written is therefore slowed, not refused. Clients are refused only when trimming has stalled and the log is four
+ * fifths full. The last fifth is reserved for the cluster's own commands, because trimming takes entries too.
+ *
+ * <p>Confined to the owner thread.
  */
 final class LogQuota {
-    /** A flush takes a second or two while the processors are busy. */
-    private static final long HELD_BACK_NANOS_MAX = Duration.ofSeconds(3).toNanos();
+    /** Trimming counts as stalled after this long without progress. One flush can take several seconds on a slow disk. */
+    private static final long STALL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final long bytesMax;
     private long bytes;
-    private long holdsSinceNanos;
+    private long trimmable;
+    private long lastProgressNanos;
+    private boolean stalled;
 
     /** @param bytesMax untrimmed bytes at which the log is full */
     LogQuota(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes over how many untrimmed bytes the log holds now. */
-    void update(long untrimmedBytes, long nowNanos) {
-        boolean wasTrimmed = untrimmedBytes < bytes;
-        if (wasTrimmed || !isFilling()) {
-            holdsSinceNanos = nowNanos;
+    /**
+     * Records the current state of the log.
+     *
+     * @param trimmableIndex the index up to which a leader could trim, because enough nodes have it on disk; 0 without a leader
+     */
+    void update(long untrimmedBytes, long trimmableIndex, long nowNanos) {
+        if (untrimmedBytes < bytes || trimmableIndex > trimmable || !isFilling()) {
+            lastProgressNanos = nowNanos;
         }
         bytes = untrimmedBytes;
+        trimmable = trimmableIndex;
+        stalled = nowNanos - lastProgressNanos >= STALL_NANOS;
     }
 
     private boolean isFilling() {
         return bytes >= bytesMax / 10 * 7;
     }
 
-    /** Whether commands of clients that were admitted are not sent yet, because the log is likely to be trimmed soon. */
-    boolean holdsBack(long nowNanos) {
-        return isFilling() && nowNanos - holdsSinceNanos < HELD_BACK_NANOS_MAX;
+    /** Whether admitted client commands have to wait in the queue. */
+    boolean holdsBack() {
+        return isFilling() && !stalled;
+    }
+
+    boolean refusesClients() {
+        return stalled && ReplicaConfig.isNearlyFull(bytes, bytesMax);
     }
 
     boolean isQuarterFull() {
@@ -45,11 +60,6 @@ final class LogQuota {
 
     boolean isHalfFull() {
         return bytes >= bytesMax / 2;
-    }
-
-    /** Whether commands of clients are refused. */
-    boolean isNearlyFull() {
-        return ReplicaConfig.isNearlyFull(bytes, bytesMax);
     }
 
     /** Whether only commands are admitted that lead to a shorter log. */

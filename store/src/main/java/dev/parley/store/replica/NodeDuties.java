@@ -1,5 +1,7 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.view.Leadership;
+import java.util.function.IntConsumer;
 import dev.parley.store.command.Command.SystemCommand;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
@@ -33,6 +35,9 @@ final class NodeDuties {
 
     /** The same while nothing was applied, so that an idle node costs next to nothing. */
     private static final long IDLE_POLL_NANOS = Duration.ofMillis(500).toNanos();
+
+    /** While writes wait for the log to be trimmed, this many unflushed entries are worth a flush ahead of schedule. */
+    private static final long EARLY_FLUSH_ENTRIES = 16;
 
     /** Proposes commands of the cluster itself. */
     @FunctionalInterface
@@ -68,13 +73,14 @@ final class NodeDuties {
             StateStore store,
             LogQuota quota,
             Supplier<UUID> ids,
-            Proposer proposer) {
+            Proposer proposer,
+            IntConsumer padLog) {
         this.store = store;
         this.quota = quota;
         this.proposer = proposer;
         this.registration = new MemberRegistration(config, store::id, quota, this::propose);
         this.election = new LeaderElection(config.node(), ids, this::propose);
-        this.leaderDuties = new LeaderDuties(this::propose, log, config);
+        this.leaderDuties = new LeaderDuties(this::propose, padLog, log, config);
     }
 
     private void propose(SystemCommand command, Consumer<Result> whenKnown) {
@@ -153,7 +159,10 @@ final class NodeDuties {
             }
         }
         status = new Status(election.epoch(state).orElse(0L), ClusterState.logBytes(state), trimHeldBy(state));
-        quota.update(status.logBytes(), nowNanos);
+        quota.update(status.logBytes(), Leadership.in(state).isPresent() ? Members.trimmable(state) : 0, nowNanos);
+        if (quota.holdsBack() && applied - store.durable().applied().value() >= EARLY_FLUSH_ENTRIES) {
+            store.requestFlush();
+        }
     }
 
     private void lead(MapView state, long applied, long nowNanos, long wallMillis) {

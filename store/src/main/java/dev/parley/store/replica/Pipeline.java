@@ -184,6 +184,11 @@ final class Pipeline {
         return barriers < bounds.barriersUnresolvedMax() && unresolved.size() < bounds.batchesUnresolvedMax();
     }
 
+    /** Padding leaves room for the batches that carry commands. */
+    boolean hasRoomForPadding() {
+        return unresolved.size() < Math.max(1, bounds.batchesUnresolvedMax() - bounds.batchesInFlightMax());
+    }
+
     /** Asks for a writer. */
     long sendOpen(long nowNanos) {
         Bytes content = EntryCodec.encode(new LogEntry.Open(nonce, node));

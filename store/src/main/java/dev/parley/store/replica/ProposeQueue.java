@@ -1,5 +1,6 @@
 package dev.parley.store.replica;
 
+import java.util.function.Predicate;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.SystemCommand;
@@ -53,8 +54,8 @@ final class ProposeQueue {
     }
 
     /** Whether there is something that may be sent now. */
-    boolean hasSendable(long nowNanos) {
-        return !ofCluster.isEmpty() || !ofClients.isEmpty() && !quota.holdsBack(nowNanos);
+    boolean hasSendable() {
+        return !ofCluster.isEmpty() || !ofClients.isEmpty() && !quota.holdsBack();
     }
 
     /** Takes a request that somebody waits for, or says why not. */
@@ -63,7 +64,7 @@ final class ProposeQueue {
         if (EntryCodec.batchBytes(1, request.encoded().size()) > entryBytesMax) {
             return Optional.of(Refusal.TOO_LARGE);
         }
-        if (command instanceof ClientCommand && quota.isNearlyFull()) {
+        if (command instanceof ClientCommand && quota.refusesClients()) {
             return Optional.of(Refusal.LOG_FULL);
         }
         return hasRoom(command) ? offer(request) : Optional.of(Refusal.DISK_FULL);
@@ -138,10 +139,10 @@ final class ProposeQueue {
     }
 
     /** The next batch: as much as fits, at least one when there is any that may be sent now. */
-    List<PendingRequest> take(int batchBytesMax, long nowNanos) {
+    List<PendingRequest> take(int batchBytesMax) {
         List<PendingRequest> batch = new ArrayList<>();
         long taken = drain(ofCluster, batch, 0, batchBytesMax);
-        if (quota.holdsBack(nowNanos)) {
+        if (quota.holdsBack()) {
             return batch;
         }
         int system = batch.size();
@@ -163,16 +164,27 @@ final class ProposeQueue {
         return sum;
     }
 
+    /** Refuses the client commands that were waiting for a trim, once it is clear that none is coming. */
+    void refuseIfLogFull() {
+        if (quota.refusesClients()) {
+            refuseIf(proposal -> proposal.submission().command() instanceof ClientCommand, Refusal.LOG_FULL);
+        }
+    }
+
     void expire(long nowNanos) {
         if (nowNanos < earliestDeadline) {
             return;
         }
+        refuseIf(proposal -> proposal.deadlineNanos() <= nowNanos, Refusal.TIMED_OUT);
+    }
+
+    private void refuseIf(Predicate<PendingRequest> refused, Refusal why) {
         earliestDeadline = PendingRequest.NO_DEADLINE;
         ofClients.removeIf(proposal -> {
-            if (proposal.deadlineNanos() <= nowNanos) {
+            if (refused.test(proposal)) {
                 shares.remove(proposal);
                 bytes -= proposal.encoded().size();
-                proposal.answer(new Result.NotApplied(Refusal.TIMED_OUT));
+                proposal.answer(new Result.NotApplied(why));
                 return true;
             }
             earliestDeadline = Math.min(earliestDeadline, proposal.deadlineNanos());

@@ -85,7 +85,7 @@ final class ReplicaCore {
         reads = new PendingReads(barriers, readAge, bounds.readsMax());
         shutdown = new Shutdown(queue, pipeline, reads, sender);
         readiness = new Readiness(config.timing(), session, readAge, shutdown);
-        duties = new NodeDuties(config, log, store, quota, ids, sender::propose);
+        duties = new NodeDuties(config, log, store, quota, ids, sender::propose, sender::pad);
         readAdmission = new ReadAdmission(store, readiness, quota, reads, readAge, sender, () -> nowNanos);
         recovery = new SnapshotRecovery(
                 config.node(), log.id(), store, snapshots, session, readiness, pipeline, this::onSnapshot);
@@ -197,6 +197,7 @@ final class ReplicaCore {
         if (!readiness.isDamaged()) {
             maintain();
         }
+        queue.refuseIfLogFull();
         flush();
         shutdown.proceed(session.isPresent() && !readiness.isBroken(), nowNanos);
     }

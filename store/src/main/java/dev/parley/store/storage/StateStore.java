@@ -63,6 +63,9 @@ public interface StateStore extends AutoCloseable {
     /** The owner is to end soon: from now on it does not wait for space on a full disk, which is a failure then. Any thread. */
     default void stopWaiting() {}
 
+    /** Asks for a flush ahead of schedule. A later {@link #maintain} starts it. */
+    void requestFlush();
+
     /** Stops background work, without a last flush: a close must not be needed. May be called twice. */
     @Override
     void close();

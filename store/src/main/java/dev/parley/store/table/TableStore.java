@@ -196,6 +196,7 @@ public final class TableStore implements StateStore {
      *
      * @see #checkpoint
      */
+    @Override
     public void requestFlush() {
         inUse.requestFlush();
     }

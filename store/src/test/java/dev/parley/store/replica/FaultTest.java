@@ -24,6 +24,10 @@ final class FaultTest {
     /** Fails at the first entry. */
     private record FailingStore(MemoryStateStore store) implements StateStore {
         @Override
+        public void requestFlush() {
+            store.requestFlush();
+        }
+        @Override
         public Room room() {
             return store.room();
         }

@@ -306,11 +306,16 @@ final class LeaderTest {
         HandDriven node = leader(ReplicaConfig.of("n1", "http://n1").withLogBytesMax(50_000));
         node.done(new MemberCommand.RegisterMember("gone", new UUID(2, 2), "http://gone", EntryCodec.FORMAT_LEVEL));
         Submission large = HandDriven.put("a", "x".repeat(10_000));
-        for (int i = 0; i < 4; i++) {
-            assertInstanceOf(Result.Decided.class, node.submitted(large));
+        Result last;
+        do {
+            // A write waits at first, because the node cannot know yet that trimming has stalled.
+            HandDriven.Promise<Result> answer = node.submit(large, Duration.ofMinutes(1));
+            node.until(answer::isKept);
             node.run(Duration.ofMillis(200));
-        }
+            last = answer.get();
+        } while (last instanceof Result.Decided && node.core.status().logBytesLive() < 100_000);
 
+        assertEquals(new Result.NotApplied(Refusal.LOG_FULL), last);
         assertEquals(new Result.NotApplied(Refusal.LOG_FULL), node.submitted(large));
         assertTrue(node.readLinearizable().position().isPresent());
         node.done(new MemberCommand.RemoveMember("gone"));
@@ -320,14 +325,22 @@ final class LeaderTest {
     }
 
     @Test
-    void aFewLargeWritesDoNotKeepTheLogFull() {
-        HandDriven node = leader(ReplicaConfig.of("n1", "http://n1").withLogBytesMax(50_000));
-        Submission large = HandDriven.put("a", "x".repeat(10_000));
-        node.until(() -> new Result.NotApplied(Refusal.LOG_FULL).equals(node.submitted(large)), Duration.ofSeconds(5));
+    void largeValuesOnASlowLogAreSlowedAndNeverRefused() {
+        HandDriven node = leader(ReplicaConfig.of("n1", "http://n1").withLogBytesMax(6_400_000));
+        node.weather.delay = Duration.ofMillis(10);
+        Submission large = HandDriven.put("large", "x".repeat(100_000));
 
-        node.run(Duration.ofSeconds(20));
+        for (int round = 0; round < 75; round++) {
+            List<HandDriven.Promise<Result>> answers = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                answers.add(node.submit(large, HandDriven.PATIENCE));
+            }
+            answers.add(node.submit(HandDriven.put("small", "x"), HandDriven.PATIENCE));
+            node.until(() -> answers.stream().allMatch(HandDriven.Promise::isKept));
 
-        assertInstanceOf(Result.Decided.class, node.submitted(large));
+            answers.forEach(answer -> assertInstanceOf(Result.Decided.class, answer.get()));
+            assertTrue(node.core.status().logBytesLive() < 6_400_000);
+        }
     }
 
     @Test

@@ -24,6 +24,7 @@ public final class MemoryStateStore implements StateStore {
     private Optional<MemoryMap> flushing = Optional.empty();
     private Position flushingPosition = Position.START;
     private long flushStartedNanos;
+    private boolean flushRequested;
 
     /** @param flushEveryNanos {@link Long#MAX_VALUE}: never */
     public MemoryStateStore(MemoryDisk disk, long flushEveryNanos, long flushTakesNanos) {
@@ -106,7 +107,9 @@ public final class MemoryStateStore implements StateStore {
             disk.position = flushingPosition;
             flushing = Optional.empty();
         }
-        if (flushing.isEmpty() && nowNanos - flushStartedNanos >= flushEveryNanos && !position.equals(disk.position)) {
+        boolean due = flushRequested && flushEveryNanos != Long.MAX_VALUE || nowNanos - flushStartedNanos >= flushEveryNanos;
+        if (flushing.isEmpty() && due && !position.equals(disk.position)) {
+            flushRequested = false;
             flushing = Optional.of(map.copy());
             flushingPosition = position;
             flushStartedNanos = nowNanos;
@@ -140,5 +143,10 @@ public final class MemoryStateStore implements StateStore {
 
         @Override
         public void close() {}
+    }
+
+    @Override
+    public void requestFlush() {
+        flushRequested = true;
     }
 }

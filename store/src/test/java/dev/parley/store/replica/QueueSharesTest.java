@@ -47,7 +47,7 @@ final class QueueSharesTest {
         assertEquals(Optional.empty(), offer("eve", 1));
         assertEquals(Optional.empty(), offer("", 1));
 
-        queue.take(1 << 20, 0);
+        queue.take(1 << 20);
         assertEquals(Optional.empty(), offer("ann", 4_500));
         assertEquals(Optional.of(Refusal.QUEUE_FULL), offer("ann", 1_000), "half of the bytes are taken");
         assertEquals(Optional.empty(), offer("eve", 1_000));
