@@ -117,9 +117,9 @@ public final class EtcdFailure extends RuntimeException {
         return switch (why) {
             case NOT_READY, STOPPING -> stopped().passes();
             case NO_QUORUM -> noLeader().passes();
-            case QUEUE_FULL ->
+            case QUEUE_FULL, LOG_FULL ->
                 etcd(Code.RESOURCE_EXHAUSTED, "too many requests").passes();
-            case LOG_FULL, DISK_FULL -> noSpace();
+            case DISK_FULL -> noSpace();
             case TOO_LARGE -> tooLarge();
             case UPGRADE_UNFINISHED -> etcd(Code.UNAVAILABLE, "not capable");
             case TIMED_OUT -> timedOut();
@@ -146,8 +146,9 @@ public final class EtcdFailure extends RuntimeException {
             case Outcome.AccessRefused(String why) -> of(Code.FAILED_PRECONDITION, why);
             case Outcome.RangeTooLarge large -> tooLarge();
             case Outcome.AnswerTooLarge large -> tooLarge();
-            case Outcome.LimitReached limit -> noSpace();
-            // etcd's own words would have operators look for a full disk.
+            // etcd's "database space exceeded" would make operators compact and defragment, which does not help here.
+            case Outcome.LimitReached(String limit, var max) ->
+                of(Code.FAILED_PRECONDITION, "the limit " + limit + " of " + max + " is reached");
             case Outcome.QuotaExceeded quota -> of(Code.RESOURCE_EXHAUSTED, QuotaAnswers.sentence(quota));
             case Outcome.LeaseExists exists -> etcd(Code.FAILED_PRECONDITION, "lease already exists");
             case Outcome.KeyMissing missing -> invalid("key not found");

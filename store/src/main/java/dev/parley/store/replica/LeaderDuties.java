@@ -1,6 +1,5 @@
 package dev.parley.store.replica;
 
-import java.util.function.IntConsumer;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Limits;
@@ -18,6 +17,7 @@ import dev.parley.store.view.RevisionAges;
 import dev.parley.store.view.Rollouts;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * What the leader does for the cluster: it moves the agreed clock, trims the log, compacts old history, raises the format
@@ -148,7 +148,8 @@ final class LeaderDuties {
             trimming = true;
             proposer.propose(new LeaderCommand.Trim(epoch, upTo), result -> trimming = false);
         }
-        // A few dozen large entries fill the log, but the newest entries are never trimmed. Without padding behind them, they would
+        // A few dozen large entries fill the log, but the newest entries are never trimmed. Without padding behind
+        // them, they would
         // keep the log full for good.
         if (pressed && appliedIndex - trimmed < ENTRIES_PASSING) {
             padLog.accept((int) (ENTRIES_PASSING - (appliedIndex - trimmed)));

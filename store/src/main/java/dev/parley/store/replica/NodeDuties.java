@@ -1,7 +1,5 @@
 package dev.parley.store.replica;
 
-import dev.parley.store.view.Leadership;
-import java.util.function.IntConsumer;
 import dev.parley.store.command.Command.SystemCommand;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
@@ -10,6 +8,7 @@ import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.Leadership;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Members.Member;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**

@@ -1,6 +1,5 @@
 package dev.parley.store.replica;
 
-import java.util.function.Predicate;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.SystemCommand;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Submissions that were not sent yet: whatever happens to one in here, it definitely did not happen. Those of the

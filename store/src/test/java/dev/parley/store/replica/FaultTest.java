@@ -27,6 +27,7 @@ final class FaultTest {
         public void requestFlush() {
             store.requestFlush();
         }
+
         @Override
         public Room room() {
             return store.room();

@@ -107,7 +107,8 @@ public final class MemoryStateStore implements StateStore {
             disk.position = flushingPosition;
             flushing = Optional.empty();
         }
-        boolean due = flushRequested && flushEveryNanos != Long.MAX_VALUE || nowNanos - flushStartedNanos >= flushEveryNanos;
+        boolean due =
+                flushRequested && flushEveryNanos != Long.MAX_VALUE || nowNanos - flushStartedNanos >= flushEveryNanos;
         if (flushing.isEmpty() && due && !position.equals(disk.position)) {
             flushRequested = false;
             flushing = Optional.of(map.copy());
