@@ -82,9 +82,39 @@
 
 #tls:
   # The directory with node.pem, nodes-ca.pem and clients-ca.pem, as parley cert create writes it. New
-  # certificates in it are used within 10 seconds. Without it the node speaks plain text.
+  # certificates in it are used within 10 seconds. Without it or tls.cert-file, the node speaks plain text.
   # A path, PARLEY_TLS_DIRECTORY
   #directory:
+
+  # The node's certificate and its intermediate CAs, in place of node.pem. It needs the key usages serverAuth
+  # and clientAuth.
+  # A path, PARLEY_TLS_CERT_FILE
+  #cert-file:
+
+  # The node's private key, if it is not in the same file as the certificate.
+  # A path, PARLEY_TLS_KEY_FILE
+  #key-file:
+
+  # A file whose first line is the password of encrypted keys and PKCS #12 files.
+  # A path, PARLEY_TLS_KEY_PASSWORD_FILE
+  #key-password-file:
+
+  # The CAs that sign the certificates of nodes, in place of nodes-ca.pem.
+  # A path, PARLEY_TLS_CA_FILE
+  #ca-file:
+
+  # The CAs that sign the certificates of clients, in place of clients-ca.pem. Without it and tls.directory:
+  # tls.ca-file.
+  # A path, PARLEY_TLS_CLIENT_CA_FILE
+  #client-ca-file:
+
+  # A certificate that the node presents to clients only, for example from a public CA.
+  # A path, PARLEY_TLS_PUBLIC_CERT_FILE
+  #public-cert-file:
+
+  # The private key of tls.public-cert-file, if it is not in the same file.
+  # A path, PARLEY_TLS_PUBLIC_KEY_FILE
+  #public-key-file:
 
   # accept takes TLS and plain text on every port, prefer also speaks TLS to the other nodes, and require takes
   # nothing else. A running cluster goes through all three, with a rolling restart for each.
@@ -92,10 +122,14 @@
   #mode: accept
 
   # With required, the node serves only clients that show a certificate of an authority in clients-ca.pem or
-  # nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require. A certificate does not stand
-  # for a user.
+  # nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require.
   # Optional or required, PARLEY_TLS_CLIENT_CERTIFICATES
   #client-certificates: optional
+
+  # Whether a request without a token acts as the user whose name is the common name (CN) of its client
+  # certificate. The user must exist, and a CA for clients must have signed the certificate.
+  # True or false, PARLEY_TLS_COMMON_NAME_AS_USER
+  #common-name-as-user: false
 
 #access:
   # What this node serves without a token while rights are enforced, beside the probes. With metrics that is

@@ -164,14 +164,15 @@
                     <exclude>about.html</exclude>
                   </excludes>
                 </filter>
-                <!-- Certificates are made with Java's own algorithms. Netty would load all of these at the start of a node with TLS. -->
+                <!-- Certificates are made and used with Java's own algorithms. Netty would load all of these at the start of a node with TLS. -->
                 <filter>
                   <artifact>org.bouncycastle:*</artifact>
                   <excludes>
                     <exclude>META-INF/services/java.security.Provider</exclude>
                     <exclude>org/bouncycastle/jcajce/provider/**</exclude>
                     <exclude>org/bouncycastle/jce/provider/**</exclude>
-                    <exclude>org/bouncycastle/openssl/**</exclude>
+                    <exclude>org/bouncycastle/openssl/PEMParser*</exclude>
+                    <exclude>org/bouncycastle/openssl/jcajce/**</exclude>
                     <exclude>META-INF/versions/*/org/bouncycastle/jcajce/provider/**</exclude>
                     <exclude>META-INF/versions/*/org/bouncycastle/jce/provider/**</exclude>
                   </excludes>

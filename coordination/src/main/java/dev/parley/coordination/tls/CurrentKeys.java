@@ -10,7 +10,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the newest key manager, so that what was made with this one need not be made again. */
-final class CurrentKeys extends X509ExtendedKeyManager {
+class CurrentKeys extends X509ExtendedKeyManager {
     private final Supplier<X509ExtendedKeyManager> current;
 
     CurrentKeys(Supplier<X509ExtendedKeyManager> current) {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -19,36 +20,46 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * that are open stay open. Any thread.
  */
 public final class NodeTls {
+    /** The application protocol (ALPN) by which a node asks another node for its node certificate. It is HTTP/1.1 in all else. */
+    public static final String PEER_PROTOCOL = "parley-peer";
+
     private final TlsMode mode;
-    private final Path directory;
+    private final NodeTlsFiles files;
+    private final List<String> hosts;
     private final SSLContext serverContext;
     private final SSLContext peerContext;
     private volatile Loaded current;
 
     private record Loaded(
             NodeCertificates certificates,
+            Instant expiry,
             X509ExtendedKeyManager keys,
             X509ExtendedTrustManager nodes,
+            X509ExtendedTrustManager clients,
             X509ExtendedTrustManager everybody) {
 
-        static Loaded of(NodeCertificates certificates) throws GeneralSecurityException {
+        static Loaded of(NodeCertificates certificates, Instant now) throws GeneralSecurityException {
             List<X509Certificate> all = new ArrayList<>(certificates.nodeAuthorities());
             all.addAll(certificates.clientAuthorities());
             return new Loaded(
                     certificates,
-                    Stores.keys(certificates.self()),
+                    certificates.expiry(now),
+                    NodeKeys.of(certificates),
                     Stores.trust(certificates.nodeAuthorities()),
+                    Stores.trust(certificates.clientAuthorities()),
                     Stores.trust(all));
         }
     }
 
-    private NodeTls(TlsMode mode, Path directory, Loaded first) throws GeneralSecurityException {
+    private NodeTls(TlsMode mode, NodeTlsFiles files, List<String> hosts, Loaded first)
+            throws GeneralSecurityException {
         this.mode = mode;
-        this.directory = directory;
+        this.files = files;
+        this.hosts = List.copyOf(hosts);
         this.current = first;
         var keys = new CurrentKeys(() -> current.keys());
         this.serverContext = context(keys, new CurrentTrust(() -> current.everybody()));
-        this.peerContext = context(keys, new CurrentTrust(() -> current.nodes()));
+        this.peerContext = PeerEngine.in(context(keys, new CurrentTrust(() -> current.nodes())));
     }
 
     private static SSLContext context(CurrentKeys keys, CurrentTrust trust) throws GeneralSecurityException {
@@ -57,33 +68,50 @@ public final class NodeTls {
         return context;
     }
 
-    /** @throws Unusable when a node could not serve with these certificates */
-    public static NodeTls open(TlsMode mode, Path directory, Instant now) throws Unusable {
-        NodeCertificates read = NodeCertificates.read(directory, now);
+    /**
+     * @param hosts at which the node is reached; a renewed certificate must name those that the current one names
+     * @throws Unusable when a node could not serve with these certificates
+     */
+    public static NodeTls open(TlsMode mode, NodeTlsFiles files, List<String> hosts, Instant now) throws Unusable {
+        NodeCertificates read = NodeCertificates.read(files, now);
         try {
-            return new NodeTls(mode, directory, Loaded.of(read));
+            return new NodeTls(mode, files, hosts, Loaded.of(read, now));
         } catch (GeneralSecurityException refused) {
-            throw new Unusable(directory + " cannot be used: " + refused.getMessage());
+            throw new Unusable(files.self().certificate() + " cannot be used: " + refused.getMessage());
         }
     }
 
+    /** Opens a directory that {@code parley cert create} wrote. */
+    public static NodeTls open(TlsMode mode, Path directory, Instant now) throws Unusable {
+        return open(mode, NodeTlsFiles.in(directory), List.of(), now);
+    }
+
     /**
-     * Reads the directory again.
+     * Reads the files again.
      *
      * @return whether there are new certificates
      * @throws Unusable when there are, but they cannot be used; then the old ones stay
      */
     public boolean reload(Instant now) throws Unusable {
-        NodeCertificates read = NodeCertificates.read(directory, now);
+        NodeCertificates read = NodeCertificates.read(files, now);
         if (read.equals(current.certificates())) {
             return false;
         }
+        Optional<String> regression = CertificateChecks.regression(files, current.certificates(), read, hosts, now);
+        if (regression.isPresent()) {
+            throw new Unusable(regression.get());
+        }
         try {
-            current = Loaded.of(read);
+            current = Loaded.of(read, now);
             return true;
         } catch (GeneralSecurityException refused) {
-            throw new Unusable(directory + " cannot be used: " + refused.getMessage());
+            throw new Unusable(files.self().certificate() + " cannot be used: " + refused.getMessage());
         }
+    }
+
+    /** See {@link NodeCertificates#expiry}. */
+    public Instant expiry() {
+        return current.expiry();
     }
 
     public TlsMode mode() {
@@ -105,9 +133,17 @@ public final class NodeTls {
         return peerContext;
     }
 
-    /** Whether the other side of a connection showed the certificate of a node. */
+    /**
+     * Whether the other side of a connection showed the certificate of a node. One CA may sign for nodes and clients, as kubeadm's does,
+     * so the certificate must also be valid for a server.
+     */
     public boolean isNode(Certificate[] shown) {
-        return isTrusted(shown, current.nodes());
+        return isTrusted(shown, current.nodes()) && CertificateChecks.isForServer((X509Certificate) shown[0]);
+    }
+
+    /** The common name of the certificate that the other side showed, if a CA for clients signed it. */
+    public Optional<String> clientName(X509Certificate[] shown) {
+        return isTrusted(shown, current.clients()) ? Certificates.commonName(shown[0]) : Optional.empty();
     }
 
     /** Whether it showed that of a client or a node. */

@@ -1,34 +1,62 @@
 package dev.parley.coordination.tls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
 
 /** The text form of keys and certificates, RFC 7468. */
 public final class Pem {
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
+    private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) [A-Z0-9 #]{1,64}-----");
+
+    /** How "-----BEGIN" starts in base64, which is how Kubernetes secrets and kubeconfig files store PEM. */
+    private static final String BEGIN_IN_BASE64 = "LS0tLS1CRUdJTi";
 
     private static final int LINE_CHARS = 64;
 
     private Pem() {}
 
-    /**
-     * The blocks of one kind; everything around them is passed over.
-     *
-     * @param label such as {@code CERTIFICATE}
-     * @throws IllegalArgumentException when one is not base64
-     */
-    static List<byte[]> blocks(String text, String label) {
-        List<byte[]> found = new ArrayList<>();
-        for (Matcher block = BLOCK.matcher(text); block.find(); ) {
-            if (block.group(1).equals(label)) {
-                found.add(Base64.getMimeDecoder().decode(block.group(2)));
+    /** Returns all blocks, and ignores the text around them, such as OpenSSL's bag attributes. */
+    static List<PemObject> blocks(byte[] content) throws IOException {
+        List<PemObject> found = new ArrayList<>();
+        try (var reader = new PemReader(new StringReader(normalize(content)))) {
+            for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
+                found.add(block);
             }
         }
         return found;
+    }
+
+    /**
+     * Undoes what editors, shells and templates do to PEM. The blocks are ASCII, so dropping all other bytes decodes UTF-16 and UTF-32
+     * and removes byte order marks. That also works for a file that mixes encodings, as PowerShell's {@code >>} produces.
+     */
+    private static String normalize(byte[] content) {
+        var ascii = new StringBuilder(content.length);
+        for (byte unit : content) {
+            if (unit > 0) {
+                ascii.append((char) unit);
+            }
+        }
+        String text = ascii.toString().strip();
+        if (text.startsWith(BEGIN_IN_BASE64)) {
+            text = new String(Base64.getMimeDecoder().decode(text), ISO_8859_1);
+        }
+        String uncommented = text.replace("\\r", "")
+                .replace("\\n", "\n")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.startsWith("#"))
+                .collect(Collectors.joining("\n"));
+        // Two boundaries share a line after cat has joined files that lack a final newline.
+        return BOUNDARY.matcher(uncommented).replaceAll("\n$0\n");
     }
 
     public static String block(String label, byte[] content) {

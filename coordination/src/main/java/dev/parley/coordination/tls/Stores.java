@@ -1,5 +1,6 @@
 package dev.parley.coordination.tls;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -28,18 +29,35 @@ final class Stores {
         return first(factory.getTrustManagers(), X509ExtendedTrustManager.class);
     }
 
-    static X509ExtendedKeyManager keys(Credentials credentials) throws GeneralSecurityException {
-        KeyStore store = empty();
-        store.setKeyEntry(
-                "self", credentials.key(), NO_PASSWORD, credentials.chain().toArray(X509Certificate[]::new));
+    /** @param alias differs between the key managers of one context */
+    static X509ExtendedKeyManager keys(String alias, Credentials credentials) throws GeneralSecurityException {
+        KeyStore store = holding(alias, credentials);
         // That of PKIX would decrypt the key from the store for each handshake, which takes 3 ms.
         KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
         factory.init(store, NO_PASSWORD);
         return first(factory.getKeyManagers(), X509ExtendedKeyManager.class);
     }
 
+    static byte[] encode(Credentials credentials) {
+        try {
+            var out = new ByteArrayOutputStream();
+            holding("self", credentials).store(out, NO_PASSWORD);
+            return out.toByteArray();
+        } catch (GeneralSecurityException | IOException impossible) {
+            throw new IllegalStateException("a key that was read cannot be written", impossible);
+        }
+    }
+
+    private static KeyStore holding(String alias, Credentials credentials) throws GeneralSecurityException {
+        KeyStore store = empty();
+        store.setKeyEntry(
+                alias, credentials.key(), NO_PASSWORD, credentials.chain().toArray(X509Certificate[]::new));
+        return store;
+    }
+
+    /** Not PKCS #12, which would spend time on deriving a key from the empty password. */
     private static KeyStore empty() throws GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        KeyStore store = KeyStore.getInstance("JKS");
         try {
             store.load(null, null);
         } catch (IOException impossible) {

@@ -64,6 +64,11 @@ public class Request {
             return "";
         }
 
+        /** Empty unless certificates identify users on this node. */
+        default Optional<ClientCertificate> certificate() {
+            return Optional.empty();
+        }
+
         /**
          * Has the connection belong to a user, if it belongs to nobody yet.
          *
@@ -116,6 +121,11 @@ public class Request {
     /** See {@link Client#address}. */
     public String address() {
         return client.address();
+    }
+
+    /** See {@link Client#certificate}. */
+    public Optional<ClientCertificate> certificate() {
+        return client.certificate();
     }
 
     public RequestLimits limits() {

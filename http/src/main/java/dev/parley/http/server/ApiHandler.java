@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.message.BodyFailure;
+import dev.parley.http.message.ClientCertificate;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -122,6 +123,11 @@ final class ApiHandler extends Handler.Abstract {
         @Override
         public String address() {
             return ClientEndPoint.of(request).map(ClientEndPoint::address).orElse("");
+        }
+
+        @Override
+        public Optional<ClientCertificate> certificate() {
+            return CertificateUsers.of(request);
         }
 
         @Override

@@ -89,7 +89,10 @@ final class GrpcHandler extends Handler.Abstract {
                     call.orElseThrow(() -> EtcdFailure.of(Code.UNIMPLEMENTED, "unknown method " + rpcOf(request)));
             Optional<ClientEndPoint> client = ClientEndPoint.of(request);
             Caller caller = access.identify(
-                    tokenOf(request), client.map(ClientEndPoint::address).orElse(""), trail);
+                    tokenOf(request),
+                    CertificateUsers.of(request),
+                    client.map(ClientEndPoint::address).orElse(""),
+                    trail);
             if (!caller.user().isEmpty()) {
                 client.ifPresent(connection -> connection.belongTo(() -> caller.take(UserLimit.CONNECTIONS)));
             }

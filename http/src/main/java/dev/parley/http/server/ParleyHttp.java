@@ -124,12 +124,13 @@ public final class ParleyHttp implements AutoCloseable {
         config.tls()
                 .filter(tls -> config.admission().requiresCertificates())
                 .ifPresent(tls -> handlers.add(new CertifiedOnly(tls, errors, environment.nanos())));
+        config.tls()
+                .filter(tls -> config.admission().commonNameAsUser())
+                .ifPresent(tls -> handlers.add(new CertificateUsers(tls)));
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
         handlers.addAll(List.of(handler, grpc));
         Handler everything = new Everything(handlers);
-        config.tls()
-                .ifPresent(tls ->
-                        meters.certificate(() -> tls.certificates().self().expiry(), environment.epochMillis()));
+        config.tls().ifPresent(tls -> meters.certificate(tls::expiry, environment.epochMillis()));
         Strangers strangers = new Strangers(environment.nanos(), access::enforces);
         Javalin javalin = Javalin.create(settings -> configure(settings, config, strangers, everything, errors));
         try {

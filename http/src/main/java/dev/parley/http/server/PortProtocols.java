@@ -3,7 +3,11 @@ package dev.parley.http.server;
 import dev.parley.coordination.tls.NodeTls;
 import java.util.Optional;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.SslConnectionFactory;
@@ -26,7 +30,7 @@ final class PortProtocols {
                     ConnectionFactory first =
                             ours.mode().takesPlainText() ? new DetectorConnectionFactory(secure) : secure;
                     return new ConnectionFactory[] {
-                        first, http1, upgrade, negotiation(), new GrpcConnections(http, HTTP_2)
+                        first, http1, upgrade, negotiation(), new GrpcConnections(http, HTTP_2), forPeers(http1)
                     };
                 })
                 .orElseGet(() -> new ConnectionFactory[] {http1, upgrade});
@@ -43,9 +47,18 @@ final class PortProtocols {
         return factory;
     }
 
+    private static ConnectionFactory forPeers(ConnectionFactory http1) {
+        return new AbstractConnectionFactory(NodeTls.PEER_PROTOCOL) {
+            @Override
+            public Connection newConnection(Connector connector, EndPoint peer) {
+                return http1.newConnection(connector, peer);
+            }
+        };
+    }
+
     /** HTTP/2 serves gRPC only, whose clients offer nothing else. Browsers offer both, and get HTTP/1.1. */
     private static ALPNServerConnectionFactory negotiation() {
-        var negotiation = new ALPNServerConnectionFactory(HTTP_1, HTTP_2);
+        var negotiation = new ALPNServerConnectionFactory(NodeTls.PEER_PROTOCOL, HTTP_1, HTTP_2);
         negotiation.setDefaultProtocol(HTTP_1);
         return negotiation;
     }

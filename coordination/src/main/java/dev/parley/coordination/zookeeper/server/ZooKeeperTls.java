@@ -20,6 +20,9 @@ import org.apache.zookeeper.server.auth.X509AuthenticationProvider;
  * @param directory with copies of the files of this node's certificates that were found usable
  */
 public record ZooKeeperTls(TlsMode mode, Path directory) {
+    /** The file in the directory with the key and the certificate of this node. */
+    public static final String KEY_STORE = "node.jks";
+
     private static final String PREFIX = "zookeeper.";
     private static final String AUTHENTICATION = ProviderRegistry.AUTHPROVIDER_PROPERTY_PREFIX + "x509";
 
@@ -84,8 +87,8 @@ public record ZooKeeperTls(TlsMode mode, Path directory) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put(
                 PREFIX + kind + "keyStore.location",
-                directory.resolve(NodeCertificates.SELF_FILE).toString());
-        settings.put(PREFIX + kind + "keyStore.type", "PEM");
+                directory.resolve(KEY_STORE).toString());
+        settings.put(PREFIX + kind + "keyStore.type", "JKS");
         settings.put(PREFIX + kind + "trustStore.location", authorities.toString());
         settings.put(PREFIX + kind + "trustStore.type", "PEM");
         return settings;

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +115,8 @@ final class TrainCommand implements Runnable {
                 security.enforce(node.url(), node.secret());
                 var access = new BenchAccess(
                         AccessFile.firstLine(security.access()) + "\r\n",
-                        Optional.of(ClientTls.context(Optional.of(security.authority()), Optional.empty())));
+                        Optional.of(
+                                ClientTls.context(Optional.of(security.authority()), Optional.empty(), Instant.now())));
                 putAndGet(plan(node.address(), time.dividedBy(2), access));
             }
         } catch (IOException | GeneralSecurityException failure) {

@@ -1,7 +1,6 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
@@ -331,9 +330,9 @@ final class UserCommands {
             NodeConfig node = NodeConfig.from(sources);
             endpoint.otherwise(
                     node.urlsHere(),
-                    node.tls().map(tls -> tls.directory().resolve(NodeCertificates.NODES_FILE)),
-                    node.tls().filter(TlsSettings::requiresClientCertificates).map(tls -> tls.directory()
-                            .resolve(NodeCertificates.SELF_FILE)));
+                    node.tls().map(tls -> tls.files().trustedByLocalClients()).orElse(List.of()),
+                    node.tls().filter(TlsSettings::requiresClientCertificates).map(tls -> tls.files()
+                            .self()));
             return DevCommand.secret(node);
         }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Assertions;
 
@@ -31,7 +32,7 @@ final class KvClient implements AutoCloseable {
     /** Speaks TLS, and shows no certificate. */
     KvClient(Path authority) throws IOException, GeneralSecurityException {
         client = HttpClient.newBuilder()
-                .sslContext(ClientTls.context(Optional.of(authority), Optional.empty()))
+                .sslContext(ClientTls.context(Optional.of(authority), Optional.empty(), Instant.now()))
                 .build();
         scheme = "https";
     }

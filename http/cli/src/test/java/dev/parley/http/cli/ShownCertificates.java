@@ -1,12 +1,12 @@
 package dev.parley.http.cli;
 
 import dev.parley.coordination.tls.ClientTls;
-import dev.parley.coordination.tls.Credentials;
+import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.http.node.config.Ports;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,13 +34,13 @@ record ShownCertificates(Path pki, int port, int nodes) {
         Path file = pki.resolve("n" + (node + 1) + "/tls/node.pem");
         try {
             // A new context has no session to resume, which would have the former certificate.
-            SSLContext asNode = ClientTls.context(Optional.of(pki.resolve("ca.pem")), Optional.of(file));
+            SSLContext asNode = ClientTls.context(Optional.of(pki.resolve("ca.pem")), Optional.of(file), Instant.now());
             try (var socket = (SSLSocket) asNode.getSocketFactory().createSocket("127.0.0.1", at)) {
                 socket.setSoTimeout(10_000);
                 socket.startHandshake(); // fails when the key is not that of the certificate
                 return socket.getSession()
                         .getPeerCertificates()[0]
-                        .equals(Credentials.parse(Files.readString(file)).certificate());
+                        .equals(CredentialFiles.of(file).read(Instant.now()).certificate());
             }
         } catch (IOException nobody) {
             return false;

@@ -9,6 +9,7 @@ import dev.parley.http.TestPorts;
 import dev.parley.http.cli.client.AccessFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,8 @@ final class TlsProcessTest {
         client = new SteadyClient(
                 port,
                 nodes.length,
-                ClientTls.context(Optional.of(pki.resolve("ca.pem")), Optional.of(pki.resolve("client.pem"))));
+                ClientTls.context(
+                        Optional.of(pki.resolve("ca.pem")), Optional.of(pki.resolve("client.pem")), Instant.now()));
     }
 
     @AfterEach

@@ -88,7 +88,7 @@ final class KubernetesTest {
             PodStart start = start(base, number);
             assertEquals(List.of("node"), start.calls());
             NodeConfig config = config(start);
-            NodeCertificates.read(config.tls().orElseThrow().directory(), Instant.now());
+            NodeCertificates.read(config.tls().orElseThrow().files(), Instant.now());
             if (number < 3) {
                 assertPeer(number, "https", config);
             } else {

@@ -51,7 +51,7 @@ final class CertifiedOnlyTest {
         server = TestServer.start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of())
                 .withTls(Optional.of(tls))
                 .withEtcdPort(Optional.of(etcdPort))
-                .withAdmission(new HttpConfig.Admission(true, false)));
+                .withAdmission(new HttpConfig.Admission(true, false, false)));
     }
 
     @AfterEach
@@ -67,7 +67,8 @@ final class CertifiedOnlyTest {
     private SSLContext showing(String... certificate) throws Exception {
         return ClientTls.context(
                 Optional.of(directory.resolve("pki/ca.pem")),
-                List.of(certificate).stream().map(directory::resolve).findFirst());
+                List.of(certificate).stream().map(directory::resolve).findFirst(),
+                Instant.now());
     }
 
     private static Socket connect(SSLContext client, int port) throws IOException {

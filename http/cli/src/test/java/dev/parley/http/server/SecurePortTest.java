@@ -57,7 +57,8 @@ final class SecurePortTest {
     private static SSLContext client(String... certificate) throws Exception {
         return ClientTls.context(
                 Optional.of(pki.resolve("ca.pem")),
-                List.of(certificate).stream().map(pki::resolve).findFirst());
+                List.of(certificate).stream().map(pki::resolve).findFirst(),
+                Instant.now());
     }
 
     private static int status(SSLContext context, String url) throws IOException, InterruptedException {

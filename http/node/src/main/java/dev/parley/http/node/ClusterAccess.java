@@ -31,9 +31,6 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
     /** Above the clusters of one ensemble, unless the connect string says otherwise. */
     static final String ROOT = "/parley";
 
-    /** In the directory of certificates, when ZooKeeper is elsewhere. */
-    private static final String ENSEMBLE_FILE = "zookeeper-ca.pem";
-
     ClusterAccess with(ZooKeeperSettings zookeeper) {
         return new ClusterAccess(config.withZooKeeper(zookeeper), id, secret, tls, certificates);
     }
@@ -89,10 +86,9 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
 
     /** An ensemble elsewhere may have an authority of its own. */
     private Map<String, String> clientTls(ZooKeeperTls settings) {
-        Path others = config.tls().orElseThrow().directory().resolve(ENSEMBLE_FILE);
         boolean isExternal = config.zookeeper() instanceof ZooKeeperSettings.External;
         return settings.client(
-                isExternal && Files.exists(others) ? others : certificates.resolve(NodeCertificates.NODES_FILE),
+                certificates.resolve(isExternal ? NodeCertificates.ZOOKEEPER_FILE : NodeCertificates.NODES_FILE),
                 isExternal);
     }
 
@@ -100,13 +96,21 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
     void useInZooKeeper(NodeCertificates usable) {
         try {
             Files.createDirectories(certificates);
+            Files.deleteIfExists(
+                    certificates.resolve(NodeCertificates.SELF_FILE)); // the key, as earlier versions copied it
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
         NodeIdentity.replace(
                 certificates.resolve(NodeCertificates.NODES_FILE), Credentials.pem(usable.nodeAuthorities()));
         NodeIdentity.replace(
-                certificates.resolve(NodeCertificates.SELF_FILE), usable.self().pem());
+                certificates.resolve(NodeCertificates.ZOOKEEPER_FILE),
+                Credentials.pem(
+                        usable.zooKeeperAuthorities().isEmpty()
+                                ? usable.nodeAuthorities()
+                                : usable.zooKeeperAuthorities()));
+        NodeIdentity.replace(
+                certificates.resolve(ZooKeeperTls.KEY_STORE), usable.self().keyStore());
     }
 
     /** What a node is told that joins. */

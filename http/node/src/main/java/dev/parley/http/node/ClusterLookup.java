@@ -50,7 +50,7 @@ public final class ClusterLookup {
 
     static Answer ask(String url, NodeConfig config, Patience patience) {
         String secret = config.secret().orElseThrow();
-        Optional<NodeTls> tls = config.tls().map(given -> CertificateWatch.open(given, System::currentTimeMillis));
+        Optional<NodeTls> tls = CertificateWatch.open(config, System::currentTimeMillis);
         Optional<Answer> earlier = remembered(config.dataDirectory());
         var peers = new PeerHttp(tls);
         var client =

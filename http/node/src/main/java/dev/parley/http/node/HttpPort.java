@@ -5,6 +5,7 @@ import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.TlsSettings;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.server.AddressUnavailable;
@@ -43,7 +44,9 @@ record HttpPort(NodeConfig config, String version) {
                 .withTls(cluster.tls())
                 .withSealingKeys(config.sealingKeys())
                 .withAdmission(new HttpConfig.Admission(
-                        config.requiresClientCertificates(), config.http().opensMetrics()));
+                        config.requiresClientCertificates(),
+                        config.http().opensMetrics(),
+                        config.tls().filter(TlsSettings::commonNameAsUser).isPresent()));
         try {
             return ParleyHttp.listen(http, services, audit, mark);
         } catch (AddressUnavailable unavailable) {

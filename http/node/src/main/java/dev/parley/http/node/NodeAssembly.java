@@ -100,7 +100,7 @@ final class NodeAssembly {
                 .addKeyValue("continued", directory.isContinued())
                 .log("starting");
         port.requireAddresses();
-        Optional<NodeTls> tls = config.tls().map(given -> CertificateWatch.open(given, environment.epochMillis()));
+        Optional<NodeTls> tls = CertificateWatch.open(config, environment.epochMillis());
         var cluster = new ClusterAccess(
                 config,
                 identity.cluster(config.clusterId(), USUAL_CLUSTER),

@@ -11,6 +11,7 @@ import dev.parley.http.api.resource.UserLimit;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.Answer;
+import dev.parley.http.message.ClientCertificate;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
@@ -167,7 +168,9 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         if (proof.isEmpty() && !isOpen && enforces()) {
             String detail = shown
                     ? "The token is not one of this cluster, or has ended."
-                    : "This takes a token; send it as Authorization: Bearer.";
+                    : request.certificate().isPresent()
+                            ? "The client certificate has expired, or its common name is not a user."
+                            : "This takes a token; send it as Authorization: Bearer.";
             throw Problem.of(ProblemType.UNAUTHENTICATED, "Authorization", detail)
                     .withHeader("WWW-Authenticate", "Bearer");
         }
@@ -180,17 +183,27 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
      * Says who makes a call that has no route.
      *
      * @param authorization the token that was shown
+     * @param certificate counts only without a token
      * @param address of the client
      */
-    public Caller identify(Optional<String> authorization, String address, Trail trail) {
+    public Caller identify(
+            Optional<String> authorization, Optional<ClientCertificate> certificate, String address, Trail trail) {
         Object basis = rights.basis();
         if (rights.are(Mode.OFF)) {
             return trail == Trail.NONE
                     ? Caller.ANYBODY
-                    : anybody(address, basis, trail, authorization.flatMap(shown -> check(shown, address, false)));
+                    : anybody(
+                            address,
+                            basis,
+                            trail,
+                            authorization.isEmpty()
+                                    ? certificate.flatMap(authenticator::ofCertificate)
+                                    : check(authorization.get(), address, false));
         }
         requireCurrent();
-        Optional<Proof> proof = authorization.flatMap(shown -> check(shown, address, true));
+        Optional<Proof> proof = authorization.isEmpty()
+                ? certificate.flatMap(authenticator::ofCertificate)
+                : check(authorization.get(), address, true);
         return authorization.isPresent() && proof.isEmpty()
                 ? Caller.mistaken(address, this, trail)
                 : caller(proof, address, basis, trail);
@@ -221,9 +234,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     }
 
     private Optional<Proof> proofOf(Request request, Optional<String> authorization, boolean isHeldBack) {
-        return isOperator(request)
-                ? Optional.of(Proof.OPERATOR)
-                : authorization.flatMap(shown -> proofOf(shown, request.address(), isHeldBack));
+        if (isOperator(request)) {
+            return Optional.of(Proof.OPERATOR);
+        }
+        return authorization.isEmpty()
+                ? request.certificate().flatMap(authenticator::ofCertificate)
+                : proofOf(authorization.get(), request.address(), isHeldBack);
     }
 
     private boolean isOperator(Request request) {

@@ -2,6 +2,7 @@ package dev.parley.http.api.access;
 
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.resource.Environment;
+import dev.parley.http.message.ClientCertificate;
 import dev.parley.store.command.Submission;
 import dev.parley.store.view.Access;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,7 @@ final class Authenticator {
     private static final String TOKEN = "token ";
     private static final String PASSWORD = "password ";
     private static final String PROCESS = "process ";
+    private static final String CERTIFICATE = "certificate ";
 
     private final AgreedRights rights;
     private final LongSupplier epochMillis;
@@ -122,6 +124,16 @@ final class Authenticator {
                         PROCESS + token.placement() + " " + token.process()));
     }
 
+    /** A certificate identifies the user with its common name until it expires. */
+    Optional<Proof> ofCertificate(ClientCertificate certificate) {
+        String user = certificate.commonName();
+        long ends = certificate.expiresAtMillis();
+        BooleanSupplier counts = () -> ends > epochMillis.getAsLong() && rights.isUser(user);
+        return counts.getAsBoolean()
+                ? Optional.of(new Proof(user, counts, ends, CERTIFICATE + ends + " " + user))
+                : Optional.empty();
+    }
+
     /** What somebody proves who has shown a credential to some node of the cluster. @param credential that of a {@link Proof} */
     Optional<Proof> again(String credential) {
         String named = credential.substring(credential.indexOf(' ') + 1);
@@ -134,6 +146,10 @@ final class Authenticator {
             return Optional.of(whilePasswordIsSame(named.substring(named.indexOf(' ') + 1), 0))
                     .filter(proof -> secrets.hasSigned(
                             "password." + rights.passwordHash(proof.user()), named.substring(0, named.indexOf(' '))));
+        }
+        if (credential.startsWith(CERTIFICATE)) {
+            String[] parts = named.split(" ", 2);
+            return ofCertificate(new ClientCertificate(parts[1], Long.parseLong(parts[0])));
         }
         if (credential.startsWith(PROCESS)) {
             String[] parts = named.split(" ");

@@ -92,7 +92,7 @@ public final class Meters {
     public void certificate(Supplier<Instant> expiry, LongSupplier epochMillis) {
         seconds(
                 "parley.tls.expiry",
-                "until the certificate of this node expires",
+                "until the first certificate that this node depends on expires",
                 () -> (expiry.get().toEpochMilli() - epochMillis.getAsLong()) / 1_000.0);
     }
 

@@ -60,8 +60,9 @@ public record HttpConfig(
      *
      * @param requiresCertificates whether a node with TLS refuses clients that show none
      * @param opensMetrics whether {@code /metrics} takes no right
+     * @param commonNameAsUser whether a client's certificate identifies the user with its common name
      */
-    public record Admission(boolean requiresCertificates, boolean opensMetrics) {}
+    public record Admission(boolean requiresCertificates, boolean opensMetrics, boolean commonNameAsUser) {}
 
     public HttpConfig {
         if (port < 0 || port > 65_535) {
@@ -87,7 +88,7 @@ public record HttpConfig(
                 Optional.empty(),
                 new Hosts(List.of(), true),
                 Optional.empty(),
-                new Admission(false, false),
+                new Admission(false, false, false),
                 SealingKeys.NONE);
     }
 

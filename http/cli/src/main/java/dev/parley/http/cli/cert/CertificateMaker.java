@@ -32,7 +32,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Makes keys and certificates with Bouncy Castle, because Java itself makes none. Nothing else uses that library. */
+/** Makes keys and certificates with Bouncy Castle, because Java itself makes none. */
 final class CertificateMaker {
     private static final Duration AUTHORITY_VALID = Duration.ofDays(3_650);
     private static final Duration VALID = Duration.ofDays(365);

@@ -2,6 +2,7 @@ package dev.parley.http.cli.cert;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.coordination.tls.Credentials;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.http.node.config.ZooKeeperPeer;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -99,9 +101,12 @@ final class ClusterFolder {
 
     private Credentials authority(Path file, String kind) throws IOException {
         try {
-            return Credentials.parse(kept(file, () -> maker.authority(kind).pem()));
+            if (!Files.exists(file)) {
+                NodeIdentity.replace(file, maker.authority(kind).pem());
+            }
+            return CredentialFiles.of(file).read(Instant.now());
         } catch (GeneralSecurityException damaged) {
-            throw new CertFailure(file + " " + damaged.getMessage());
+            throw new CertFailure(String.valueOf(damaged.getMessage()));
         }
     }
 

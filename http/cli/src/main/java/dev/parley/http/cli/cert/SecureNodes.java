@@ -79,7 +79,9 @@ public final class SecureNodes {
     public void enforce(String url, String secret) {
         try (HttpClient client = HttpClient.newBuilder()
                 .sslContext(ClientTls.context(
-                        Optional.of(authority), Optional.of(certificates.resolve(NodeCertificates.SELF_FILE))))
+                        Optional.of(authority),
+                        Optional.of(certificates.resolve(NodeCertificates.SELF_FILE)),
+                        Instant.now()))
                 .build()) {
             String proof = InternalAnswers.headerOf(secret);
             if (!Files.exists(access)) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.json.ExactNumbers;
 import dev.parley.coordination.tls.ClientTls;
+import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -44,8 +46,8 @@ public final class Endpoint {
     private String url = "";
 
     private String usualUrls = NodeUrl.DEFAULT;
-    private Optional<Path> usualAuthorities = Optional.empty();
-    private Optional<Path> usualCertificate = Optional.empty();
+    private List<Path> usualAuthorities = List.of();
+    private Optional<CredentialFiles> usualCertificate = Optional.empty();
 
     public static Endpoint at(String url) {
         var endpoint = new Endpoint();
@@ -59,7 +61,7 @@ public final class Endpoint {
      * @param authorities of the nodes' certificates; empty: those that Java knows
      * @param certificate to show to the nodes, with its key
      */
-    public void otherwise(List<String> urls, Optional<Path> authorities, Optional<Path> certificate) {
+    public void otherwise(List<String> urls, List<Path> authorities, Optional<CredentialFiles> certificate) {
         usualUrls = String.join(",", urls);
         usualAuthorities = authorities;
         usualCertificate = certificate;
@@ -79,15 +81,20 @@ public final class Endpoint {
      * @param usualCertificate when it names none
      */
     private static void trust(
-            Map<String, String> environment, Optional<Path> usualAuthorities, Optional<Path> usualCertificate) {
-        Optional<Path> authorities = file(environment, "PARLEY_CA_FILE").or(() -> usualAuthorities);
-        Optional<Path> certificate =
-                file(environment, "PARLEY_CERTIFICATE_FILE").or(() -> usualCertificate);
+            Map<String, String> environment, List<Path> usualAuthorities, Optional<CredentialFiles> usualCertificate) {
+        List<Path> authorities =
+                file(environment, "PARLEY_CA_FILE").map(List::of).orElse(usualAuthorities);
+        Optional<CredentialFiles> certificate = file(environment, "PARLEY_CERTIFICATE_FILE")
+                .map(file -> new CredentialFiles(
+                        file,
+                        file(environment, "PARLEY_CERTIFICATE_KEY_FILE").orElse(file),
+                        file(environment, "PARLEY_CERTIFICATE_PASSWORD_FILE")))
+                .or(() -> usualCertificate);
         if (authorities.isEmpty() && certificate.isEmpty()) {
             return;
         }
         try {
-            SSLContext.setDefault(ClientTls.context(authorities, certificate));
+            SSLContext.setDefault(ClientTls.context(authorities, certificate, Instant.now()));
         } catch (IOException unreadable) {
             throw FileFailure.of(unreadable);
         } catch (GeneralSecurityException damaged) {
@@ -97,7 +104,7 @@ public final class Endpoint {
 
     /** Whom this process trusts, see {@link #trust}. */
     public static SSLContext trusted(Map<String, String> environment) {
-        trust(environment, Optional.empty(), Optional.empty());
+        trust(environment, List.of(), Optional.empty());
         try {
             return SSLContext.getDefault();
         } catch (GeneralSecurityException none) {

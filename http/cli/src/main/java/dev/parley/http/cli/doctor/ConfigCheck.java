@@ -5,6 +5,7 @@ import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Units;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.runtime.CertificateWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -98,8 +99,12 @@ public final class ConfigCheck {
     private void certificates() {
         if (config.tls().isPresent()) {
             try {
-                NodeCertificates.read(config.tls().get().directory(), Instant.now());
-                findings.add(Diagnosis.ok("the certificates are valid"));
+                var certificates = NodeCertificates.read(config.tls().get().files(), Instant.now());
+                List<String> warnings = CertificateWatch.warnings(config, certificates, Instant.now());
+                warnings.forEach(warning -> findings.add(Diagnosis.warning(warning, "replace the certificate")));
+                if (warnings.isEmpty()) {
+                    findings.add(Diagnosis.ok("the certificates are valid"));
+                }
             } catch (NodeCertificates.Unusable unusable) {
                 findings.add(
                         Diagnosis.error(String.valueOf(unusable.getMessage()), "parley cert create makes new ones"));

@@ -30,6 +30,8 @@ final class ProgramEnvironment {
         // so.
         environment.remove(AccessFile.VARIABLE);
         environment.remove("PARLEY_CERTIFICATE_FILE");
+        environment.remove("PARLEY_CERTIFICATE_KEY_FILE");
+        environment.remove("PARLEY_CERTIFICATE_PASSWORD_FILE");
 
         environment.put(CLIENT, options.client());
         options.file()

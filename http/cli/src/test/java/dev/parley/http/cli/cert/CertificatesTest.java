@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.coordination.tls.Credentials;
+import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.coordination.tls.NodeCertificates.Unusable;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TlsMode;
@@ -110,6 +110,6 @@ final class CertificatesTest {
     }
 
     private static X509Certificate[] chain(Path file) throws Exception {
-        return Credentials.parse(Files.readString(file)).chain().toArray(X509Certificate[]::new);
+        return CredentialFiles.of(file).read(Instant.now()).chain().toArray(X509Certificate[]::new);
     }
 }

@@ -25,6 +25,8 @@ public final class ConfigSources {
             "PARLEY_ACCESS_FILE",
             "PARLEY_CA_FILE",
             "PARLEY_CERTIFICATE_FILE",
+            "PARLEY_CERTIFICATE_KEY_FILE",
+            "PARLEY_CERTIFICATE_PASSWORD_FILE",
             "PARLEY_JAVA_OPTIONS",
             "PARLEY_JAVA_HOME");
 

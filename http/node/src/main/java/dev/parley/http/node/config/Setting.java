@@ -101,7 +101,45 @@ public enum Setting {
             SettingType.PATH,
             "",
             "The directory with node.pem, nodes-ca.pem and clients-ca.pem, as parley cert create writes it."
-                    + " New certificates in it are used within 10 seconds. Without it the node speaks plain text."),
+                    + " New certificates in it are used within 10 seconds. Without it or tls.cert-file, the node"
+                    + " speaks plain text."),
+    TLS_CERT_FILE(
+            "tls.cert-file",
+            SettingType.PATH,
+            "",
+            "The node's certificate and its intermediate CAs, in place of node.pem. It needs the key usages serverAuth"
+                    + " and clientAuth."),
+    TLS_KEY_FILE(
+            "tls.key-file",
+            SettingType.PATH,
+            "",
+            "The node's private key, if it is not in the same file as the certificate."),
+    TLS_KEY_PASSWORD_FILE(
+            "tls.key-password-file",
+            SettingType.PATH,
+            "",
+            "A file whose first line is the password of encrypted keys and PKCS #12 files."),
+    TLS_CA_FILE(
+            "tls.ca-file",
+            SettingType.PATH,
+            "",
+            "The CAs that sign the certificates of nodes, in place of nodes-ca.pem."),
+    TLS_CLIENT_CA_FILE(
+            "tls.client-ca-file",
+            SettingType.PATH,
+            "",
+            "The CAs that sign the certificates of clients, in place of clients-ca.pem. Without it and"
+                    + " tls.directory: tls.ca-file."),
+    TLS_PUBLIC_CERT_FILE(
+            "tls.public-cert-file",
+            SettingType.PATH,
+            "",
+            "A certificate that the node presents to clients only, for example from a public CA."),
+    TLS_PUBLIC_KEY_FILE(
+            "tls.public-key-file",
+            SettingType.PATH,
+            "",
+            "The private key of tls.public-cert-file, if it is not in the same file."),
     TLS_MODE(
             "tls.mode",
             SettingType.TLS_MODE,
@@ -114,8 +152,13 @@ public enum Setting {
             SettingType.DEMAND,
             "optional",
             "With required, the node serves only clients that show a certificate of an authority in clients-ca.pem or"
-                    + " nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require. A certificate does"
-                    + " not stand for a user."),
+                    + " nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require."),
+    TLS_COMMON_NAME_AS_USER(
+            "tls.common-name-as-user",
+            SettingType.BOOLEAN,
+            "false",
+            "Whether a request without a token acts as the user whose name is the common name (CN) of its client"
+                    + " certificate. The user must exist, and a CA for clients must have signed the certificate."),
     ACCESS_OPEN(
             "access.open",
             SettingType.OPEN_ROUTES,

@@ -168,11 +168,15 @@ public final class NodeIdentity {
 
     /** Writes a file that only this user reads, durably and as a whole. */
     public static void replace(Path file, String text) {
+        replace(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static void replace(Path file, byte[] content) {
         Path aside = file.resolveSibling(file.getFileName() + ".new");
         try {
             PrivateFiles.create(aside);
             try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.WRITE)) {
-                channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+                channel.write(ByteBuffer.wrap(content));
                 channel.force(true);
             }
             Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);

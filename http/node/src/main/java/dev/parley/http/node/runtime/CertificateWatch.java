@@ -2,15 +2,21 @@ package dev.parley.http.node.runtime;
 
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
+import dev.parley.coordination.tls.CertificateChecks;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.NodeCertificates.Unusable;
 import dev.parley.coordination.tls.NodeTls;
-import dev.parley.http.node.config.TlsSettings;
+import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.store.view.ClusterEvents.Field;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class CertificateWatch {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
+    private static final Pattern SCHEME_OR_PORT = Pattern.compile("^\\w+://|(:\\d+)?/?$");
 
     private final NodeTls tls;
     private final EventLog events;
@@ -33,13 +40,44 @@ public final class CertificateWatch {
         this.epochMillis = epochMillis;
     }
 
-    /** @throws StartFailure when the certificates cannot be used */
-    public static NodeTls open(TlsSettings settings, LongSupplier epochMillis) {
-        try {
-            return NodeTls.open(settings.mode(), settings.directory(), Instant.ofEpochMilli(epochMillis.getAsLong()));
-        } catch (Unusable unusable) {
-            throw new StartFailure(String.valueOf(unusable.getMessage()), unusable);
+    /**
+     * Reads the certificates at startup, and logs why some peer or client may reject them.
+     *
+     * @return empty without TLS
+     * @throws StartFailure when the certificates cannot be used
+     */
+    public static Optional<NodeTls> open(NodeConfig config, LongSupplier epochMillis) {
+        return config.tls().map(settings -> {
+            Instant now = Instant.ofEpochMilli(epochMillis.getAsLong());
+            try {
+                NodeTls tls = NodeTls.open(settings.mode(), settings.files(), hosts(config), now);
+                warnings(config, tls.certificates(), now)
+                        .forEach(why -> LOG.atWarn().addKeyValue("why", why).log("the certificate may be rejected"));
+                return tls;
+            } catch (Unusable unusable) {
+                throw new StartFailure(String.valueOf(unusable.getMessage()), unusable);
+            }
+        });
+    }
+
+    /** See {@link CertificateChecks#warnings}. The configuration must have TLS. */
+    public static List<String> warnings(NodeConfig config, NodeCertificates certificates, Instant now) {
+        return CertificateChecks.warnings(
+                config.tls().orElseThrow().files(), certificates, hosts(config).getFirst(), now);
+    }
+
+    /** The hosts at which the node is reached, starting with the one that it advertises. */
+    private static List<String> hosts(NodeConfig config) {
+        List<String> places = new ArrayList<>(List.of(config.http().advertiseUrl()));
+        places.addAll(config.urlsHere());
+        places.addAll(config.http().hosts());
+        if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded) {
+            places.add(embedded.self().url());
         }
+        return places.stream()
+                .map(place -> SCHEME_OR_PORT.matcher(place).replaceAll(""))
+                .distinct()
+                .toList();
     }
 
     /** Until the node stops. */
@@ -54,7 +92,7 @@ public final class CertificateWatch {
         try {
             if (tls.reload(Instant.ofEpochMilli(epochMillis.getAsLong()))) {
                 use.accept(tls.certificates());
-                String expiry = tls.certificates().self().expiry().toString();
+                String expiry = tls.expiry().toString();
                 LOG.atInfo().addKeyValue("expires", expiry).log("new certificates are in use");
                 events.add(Event.SYSTEM, "certificate_renewed", "", new Field("expires", expiry));
             }
