@@ -1,5 +1,8 @@
 package dev.parley.store.chat;
 
+import dev.parley.store.table.TableVerification;
+import java.util.function.Consumer;
+import java.util.ArrayList;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
@@ -38,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   journal-17   what happened since entry 17, see {@link ChatJournal}
  *   tables       a table directory; its manifest names the last entry of the journal that it holds
- *   DAMAGED      something there did not verify; the next start sets the tables aside and begins anew, for others have it all
+ *   DAMAGED      something there did not verify; the next start sets the tables aside and keeps their intact pages
  * </pre>
  */
 public final class ChatHistory implements AutoCloseable {
@@ -68,7 +71,8 @@ public final class ChatHistory implements AutoCloseable {
         this.directory = directory;
         this.background = Executors.newFixedThreadPool(
                 3, Thread.ofPlatform().daemon().name("chat-tables-", 1).factory());
-        this.tables = tables(config, freshId);
+        List<Path> setAside = new ArrayList<>();
+        this.tables = tables(config, freshId, setAside::add);
         this.revision = tables.position().revision();
         this.clock = tables.map()
                 .cell(CLOCK)
@@ -76,8 +80,7 @@ public final class ChatHistory implements AutoCloseable {
                 .orElse(0L);
         this.clockWritten = clock;
         tables.map().cells(ROOMS, (name, content) -> {
-            String room = Bytes.copyOf(name.unsafeArray(), ROOMS.size(), name.size() - ROOMS.size())
-                    .utf8();
+            String room = roomOf(name);
             rooms.put(room, RoomState.decode(content, messages(room)));
             return true;
         });
@@ -87,7 +90,59 @@ public final class ChatHistory implements AutoCloseable {
                     "event=chat_journal_damaged places={} effect=\"what was there is asked of the other nodes\"",
                     journal.damages());
         }
+        setAside.forEach(this::salvage);
         publish();
+    }
+
+    private static String roomOf(Bytes cell) {
+        return Bytes.copyOf(cell.unsafeArray(), ROOMS.size(), cell.size() - ROOMS.size()).utf8();
+    }
+
+    /** The rooms do not count the lost messages as known, so they ask the other nodes for them. */
+    private void salvage(Path damagedTables) {
+        ChatSalvage.cells(damagedTables).forEach((name, content) -> {
+            if (name.equals(CLOCK)) {
+                write(List.of(new ChatEntry.Clock(new BinaryReader(content).i64())));
+            } else {
+                String room = roomOf(name);
+                RoomState.Held held = RoomState.decode(content, messages(room)).held();
+                changedRoom(room).adopt(held.floor(), held.forgotten());
+            }
+        });
+        int skipped = ChatSalvage.messages(damagedTables, group -> {
+            write(group.stream().<ChatEntry>map(ChatEntry.Posted::new).toList());
+            group.forEach(message -> changedRoom(message.room()).add(message));
+            // No time passes here, so only a full memtable causes a flush.
+            maintain(Map.of(), 0);
+        });
+        LOG.atWarn()
+                .addKeyValue("skipped", skipped)
+                .log("kept the intact pages of the chat tables; the other nodes are asked for the rest");
+    }
+
+    private RoomState changedRoom(String name) {
+        RoomState room = rooms.computeIfAbsent(name, absent -> new RoomState(messages(name)));
+        unwritten.put(name, room);
+        return room;
+    }
+
+    /**
+     * Reads every byte of a directory that no node has open, and changes nothing.
+     *
+     * @return one sentence for each damaged file
+     */
+    public static List<String> verify(Path directory) {
+        List<String> findings = new ArrayList<>();
+        Path tables = directory.resolve("tables");
+        if (Files.isDirectory(tables)) {
+            TableVerification.of(tables)
+                    .damage()
+                    .forEach(damage -> findings.add(tables.resolve(damage.file()) + " " + damage.what()));
+        }
+        if (Files.isDirectory(directory)) {
+            ChatJournal.damagedFiles(directory).forEach(file -> findings.add(file + " has a damaged entry"));
+        }
+        return findings;
     }
 
     /**
@@ -104,16 +159,16 @@ public final class ChatHistory implements AutoCloseable {
         return new ChatHistory(directory, config, freshId);
     }
 
-    private TableStore tables(TableConfig config, Supplier<UUID> freshId) {
+    private TableStore tables(TableConfig config, Supplier<UUID> freshId, Consumer<Path> onSetAside) {
         Path place = directory.resolve("tables");
         try {
             if (Files.deleteIfExists(directory.resolve(DAMAGED)) && Files.exists(place)) {
-                setAside(place, "damage was found while they were read");
+                onSetAside.accept(setAside(place, "damage was found while they were read"));
             }
             try {
                 return opened(place, config, freshId);
             } catch (DamagedTables damage) {
-                setAside(place, String.valueOf(damage.getMessage()));
+                onSetAside.accept(setAside(place, String.valueOf(damage.getMessage())));
                 return opened(place, config, freshId);
             }
         } catch (IOException failure) {
@@ -121,11 +176,10 @@ public final class ChatHistory implements AutoCloseable {
         }
     }
 
-    private static void setAside(Path place, String why) {
-        LOG.atError()
-                .addKeyValue("detail", why)
-                .addKeyValue("set_aside", TableStore.setAside(place))
-                .log("the chat tables are damaged; the history is asked of the other nodes");
+    private static Path setAside(Path place, String why) {
+        Path aside = TableStore.setAside(place);
+        LOG.atError().addKeyValue("detail", why).addKeyValue("set_aside", aside).log("the chat tables are damaged");
+        return aside;
     }
 
     private TableStore opened(Path place, TableConfig config, Supplier<UUID> freshId) {
@@ -155,9 +209,7 @@ public final class ChatHistory implements AutoCloseable {
     private void restore(long index, ChatEntry entry) {
         watchClock(entry);
         if (entry instanceof ChatEntry.Posted(ChatMessage message)) {
-            RoomState room = rooms.computeIfAbsent(message.room(), name -> new RoomState(messages(name)));
-            room.add(message);
-            unwritten.put(message.room(), room);
+            changedRoom(message.room()).add(message);
         }
     }
 

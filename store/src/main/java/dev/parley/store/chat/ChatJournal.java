@@ -1,5 +1,6 @@
 package dev.parley.store.chat;
 
+import java.util.ArrayList;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Malformed;
@@ -86,6 +87,21 @@ public final class ChatJournal implements AutoCloseable {
                 });
             }
             return new ChatJournal(directory, files, damages, last[0] + 1);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** The files with damage that a torn write does not explain. Changes nothing. */
+    static List<Path> damagedFiles(Path directory) {
+        try {
+            List<Path> damaged = new ArrayList<>();
+            for (Path file : files(directory).values()) {
+                if (scan(Files.readAllBytes(file), (index, entry) -> {}) > 0) {
+                    damaged.add(file);
+                }
+            }
+            return damaged;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -3,6 +3,13 @@ package dev.parley.store.chat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import dev.parley.store.storage.DamagedTables;
+import dev.parley.store.table.file.PageVolume;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Comparator;
+import java.util.stream.LongStream;
 import dev.parley.store.table.TableConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -220,6 +227,47 @@ class ChatHistoryTest {
         assertTrue(Files.exists(directory.resolve("tables.damaged-1")));
         try (ChatHistory history = open(NEVER)) {
             assertEquals(20, shown(history).size());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void aDamagedPageCostsOnlyItsOwnMessages(int page) throws IOException {
+        var author = new Author("n1", 1);
+        List<ChatMessage> posted = LongStream.rangeClosed(1, 1_000)
+                .mapToObj(number -> new ChatMessage("r", new ChatId(number, author), number, "ann", "x".repeat(200), 1))
+                .toList();
+        try (ChatHistory history = open(EAGER)) {
+            post(history, posted);
+            
+            flushAll(history);
+        }
+        try (ChatHistory history = open(NEVER)) {
+            flushAll(history);
+        }
+        assertEquals(List.of(), ChatHistory.verify(directory));
+        Path table;
+        try (Stream<Path> files = Files.list(directory.resolve("tables"))) {
+            table = files.max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
+        }
+        byte[] content = Files.readAllBytes(table);
+        content[page * PageVolume.PAGE_BYTES + 30_000] ^= 1;
+        Files.write(table, content);
+        assertEquals(List.of(table + " pages [" + page + "] are damaged"), ChatHistory.verify(directory));
+        if (page > 0) {
+            // Only the first page is checked when a table is opened.
+            try (ChatHistory history = open(NEVER)) {
+                assertThrows(DamagedTables.class, () -> shown(history));
+            }
+        }
+
+        open(NEVER).close();
+
+        try (ChatHistory history = open(NEVER)) {
+            List<ChatMessage> lost = new ArrayList<>(posted);
+            lost.removeAll(shown(history));
+            assertTrue(!lost.isEmpty() && lost.size() <= PageVolume.PAGE_BYTES / 200, lost.size() + " are lost");
+            assertTrue(lost.stream().noneMatch(room(history)::covers), "the other nodes are asked for them");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.server;
 
+import java.util.stream.Stream;
 import dev.parley.store.storage.FullDiskWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -159,12 +160,17 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     }
 
     /**
-     * What is wrong with the transaction logs in a directory that no server has open, in words; changes nothing.
+     * Reads all transaction logs and snapshots in a directory that no server has open, and changes nothing.
      *
-     * @return empty also when there are none
+     * @return one sentence for each finding, including damaged snapshots that a server could do without
      */
-    public static Optional<String> damage(Path dataDir) {
-        return new ZooKeeperDirectory(dataDir).damage().map(EmbeddedZooKeeper::describe);
+    public static List<String> damage(Path dataDir) {
+        var directory = new ZooKeeperDirectory(dataDir);
+        Optional<LogScanResult.Damaged> fatal = directory.damage();
+        Stream<String> snapshots = directory.damagedSnapshots().stream()
+                .filter(file -> !fatal.map(LogScanResult.Damaged::file).equals(Optional.of(file)))
+                .map(file -> file + " does not match its checksum");
+        return Stream.concat(fatal.map(EmbeddedZooKeeper::describe).stream(), snapshots).toList();
     }
 
     /** Moves the data of a directory that no server has open out of the way, so that the next server there starts empty. */

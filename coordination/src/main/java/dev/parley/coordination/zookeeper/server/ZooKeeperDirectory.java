@@ -198,6 +198,10 @@ final class ZooKeeperDirectory {
                         : Optional.empty());
     }
 
+    List<Path> damagedSnapshots() {
+        return SnapshotScan.snapshotsIn(data).stream().filter(snapshot -> !SnapshotScan.isWhole(snapshot)).toList();
+    }
+
     /** Renames the data to a name with {@code .<why>-<n>}, and returns it. */
     Path setAside(String why) {
         try {

@@ -1,5 +1,7 @@
 package dev.parley.store.table.file;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.parley.store.table.file.NodeSerializer.Node;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -140,5 +142,17 @@ final class PageSearch {
             Node values = new Node(bytes, begin + bytes.getInt(places + (nodes + node) * Integer.BYTES), keys.count());
             return new Found(keys.copy(index), new StoredValue(bytes, values.start(index), values.length(index)));
         }
+    }
+
+    /** The entries of one page, in order. This needs nothing from any other page. */
+    static List<Found> entriesOf(CheckedVolume volume, int number) {
+        var page = new Page(volume, number);
+        List<Found> entries = new ArrayList<>();
+        for (int node = 0; node < page.nodes; node++) {
+            for (int index = 0; index < page.keys(node).count(); index++) {
+                entries.add(page.entry(node, index));
+            }
+        }
+        return entries;
     }
 }

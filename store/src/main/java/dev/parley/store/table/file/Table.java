@@ -85,7 +85,7 @@ public final class Table implements Layer {
         return new Table(info, file, values, entries, new PageSearch(volume, keys), filter, lastVersion);
     }
 
-    private static Optional<MappedFile> mapValues(Disk disk, TableInfo info) {
+    static Optional<MappedFile> mapValues(Disk disk, TableInfo info) {
         if (!info.hasValues()) {
             return Optional.empty();
         }
@@ -209,10 +209,13 @@ public final class Table implements Layer {
 
     /** What was stored, from wherever it lies, verified. @throws DamagedTables when it is not what was written */
     byte[] content(StoredValue stored) {
-        return read(() -> stored.kind() == StoredValue.SPILLED ? spilledContent(stored) : stored.inlineContent());
+        return read(() -> content(info, values, stored));
     }
 
-    private byte[] spilledContent(StoredValue stored) {
+    static byte[] content(TableInfo info, Optional<MappedFile> values, StoredValue stored) {
+        if (stored.kind() != StoredValue.SPILLED) {
+            return stored.inlineContent();
+        }
         byte[] content = values.orElseThrow(() -> new StoreFailure(info.file() + " has no value file"))
                 .copy(stored.spilledOffset(), stored.spilledLength());
         CRC32C crc = new CRC32C();

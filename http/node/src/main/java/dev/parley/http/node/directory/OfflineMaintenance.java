@@ -1,5 +1,6 @@
 package dev.parley.http.node.directory;
 
+import dev.parley.store.chat.ChatHistory;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -194,7 +195,8 @@ public final class OfflineMaintenance {
         List<String> findings = new ArrayList<>();
         report.damage().forEach(damage -> findings.add(damage.file() + " " + damage.what()));
         if (ofNode) {
-            EmbeddedZooKeeper.damage(path.resolve("zookeeper")).ifPresent(findings::add);
+            findings.addAll(EmbeddedZooKeeper.damage(path.resolve("zookeeper")));
+            findings.addAll(ChatHistory.verify(path.resolve("gossip").resolve("chat")));
         }
         String what = "tables of revision "
                 + report.tables()
