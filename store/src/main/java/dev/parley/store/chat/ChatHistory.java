@@ -1,8 +1,5 @@
 package dev.parley.store.chat;
 
-import dev.parley.store.table.TableVerification;
-import java.util.function.Consumer;
-import java.util.ArrayList;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
@@ -18,17 +15,20 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableConfig;
 import dev.parley.store.table.TableStore;
+import dev.parley.store.table.TableVerification;
 import dev.parley.store.view.ClusterState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +95,8 @@ public final class ChatHistory implements AutoCloseable {
     }
 
     private static String roomOf(Bytes cell) {
-        return Bytes.copyOf(cell.unsafeArray(), ROOMS.size(), cell.size() - ROOMS.size()).utf8();
+        return Bytes.copyOf(cell.unsafeArray(), ROOMS.size(), cell.size() - ROOMS.size())
+                .utf8();
     }
 
     /** The rooms do not count the lost messages as known, so they ask the other nodes for them. */

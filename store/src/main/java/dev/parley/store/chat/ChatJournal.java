@@ -1,6 +1,5 @@
 package dev.parley.store.chat;
 
-import java.util.ArrayList;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Malformed;
@@ -13,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -34,22 +34,7 @@ public final class TableMigration {
     }
 
     /**
-     * The same state, on another log.
-     *
-     * @throws dev.parley.store.storage.StoreFailure when a node has it open, or it does not verify
-     */
-    public static Position toLog(Path directory, UUID log) {
-        try (Disk disk = FileDisk.open(directory)) {
-            Catalog catalog = Catalog.open(disk, () -> new UUID(0, 0));
-            Position position = unlogged(
-                    catalog.manifest().position(), catalog.manifest().position().revision());
-            catalog.commit(manifest -> new Manifest(manifest.store(), Optional.of(log), position, manifest.tables()));
-            return position;
-        }
-    }
-
-    /**
-     * Another state, made of this one, in a store of another name and on another log.
+     * Another state, made of this one, in the named store and on another log.
      *
      * @param change writes what is to be different, and returns the newest revision
      * @throws dev.parley.store.storage.StoreFailure when a node has it open, or it does not verify

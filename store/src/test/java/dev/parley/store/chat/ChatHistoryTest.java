@@ -1,31 +1,31 @@
 package dev.parley.store.chat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.parley.store.storage.DamagedTables;
-import dev.parley.store.table.file.PageVolume;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Comparator;
-import java.util.stream.LongStream;
 import dev.parley.store.table.TableConfig;
+import dev.parley.store.table.file.PageVolume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChatHistoryTest {
     /** Every maintenance flushes. */
@@ -239,7 +239,7 @@ class ChatHistoryTest {
                 .toList();
         try (ChatHistory history = open(EAGER)) {
             post(history, posted);
-            
+
             flushAll(history);
         }
         try (ChatHistory history = open(NEVER)) {
@@ -248,7 +248,8 @@ class ChatHistoryTest {
         assertEquals(List.of(), ChatHistory.verify(directory));
         Path table;
         try (Stream<Path> files = Files.list(directory.resolve("tables"))) {
-            table = files.max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
+            table = files.max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
         }
         byte[] content = Files.readAllBytes(table);
         content[page * PageVolume.PAGE_BYTES + 30_000] ^= 1;

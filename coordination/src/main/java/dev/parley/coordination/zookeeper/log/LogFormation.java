@@ -96,7 +96,7 @@ public final class LogFormation {
      * As {@link #refound}, but only where there is no log, for tables that came out of a backup. May be called again
      * after a crash: the log is found then.
      *
-     * @param everyPeerIsFresh asked only when there is no log; true when no configured peer has data. May block.
+     * @param everyPeerIsFresh asked only when there is no log; true when this node may found one
      */
     public static Formed foundBehind(
             EnsembleConnection connection, UUID newLog, LogIndex applied, BooleanSupplier everyPeerIsFresh) {
@@ -187,8 +187,7 @@ public final class LogFormation {
             }
             if (!everyPeerIsFresh.getAsBoolean()) {
                 return new Formed.Refused(
-                        Reason.PEERS_NOT_FRESH,
-                        "this node's data comes out of a backup, but not every peer says that it has none");
+                        Reason.PEERS_NOT_FRESH, "this node's data comes from a backup, but cluster.may-begin is false");
             }
             return foundBehind(zooKeeper, newLog, applied, stat);
         }

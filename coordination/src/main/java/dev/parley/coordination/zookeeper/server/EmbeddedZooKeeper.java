@@ -1,6 +1,5 @@
 package dev.parley.coordination.zookeeper.server;
 
-import java.util.stream.Stream;
 import dev.parley.store.storage.FullDiskWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +27,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedZooKeeper.class);
 
     private static final long SPACE_CHECKED_EVERY_MILLIS = 200;
+    private static final long EPOCHS_SKIPPED = 1 << 16;
 
     private final EmbeddedConfig config;
     private final LocalDisk disk;
@@ -170,7 +171,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         Stream<String> snapshots = directory.damagedSnapshots().stream()
                 .filter(file -> !fatal.map(LogScanResult.Damaged::file).equals(Optional.of(file)))
                 .map(file -> file + " does not match its checksum");
-        return Stream.concat(fatal.map(EmbeddedZooKeeper::describe).stream(), snapshots).toList();
+        return Stream.concat(fatal.map(EmbeddedZooKeeper::describe).stream(), snapshots)
+                .toList();
     }
 
     /** Moves the data of a directory that no server has open out of the way, so that the next server there starts empty. */
@@ -179,6 +181,24 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         if (!directory.isFresh()) {
             directory.setAside("former");
         }
+    }
+
+    /**
+     * Empties a directory that no server has open for a new ensemble, and returns the membership in which this server is the only voter.
+     *
+     * <p>Servers of the former ensemble may come back and contact this one, and a server adopts any membership with a higher version than
+     * its own. So the new ensemble continues far above every epoch that the former one can have reached.
+     *
+     * @param former the membership that this server knew last
+     */
+    public static Membership beginAlone(Path dataDir, EmbeddedConfig.Peer self, Optional<Membership> former) {
+        var directory = new ZooKeeperDirectory(dataDir);
+        long known = Math.max(
+                directory.acceptedEpoch(),
+                former.map(voters -> voters.version() >>> 32).orElse(0L));
+        setAsideData(dataDir);
+        directory.startAfterEpoch(known + EPOCHS_SKIPPED);
+        return Membership.ofOnly(self, known + EPOCHS_SKIPPED);
     }
 
     private static boolean isStandalone(EmbeddedConfig config, MembershipStore memberships) {
@@ -241,7 +261,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             return;
         }
         MemberPorts.awaitFree(self);
-        memberships.save(MembershipStore.Agreement.of(Membership.ofFormerStandalone(self)));
+        memberships.save(MembershipStore.Agreement.of(
+                Membership.ofOnly(self, new ZooKeeperDirectory(config.dataDir()).acceptedEpoch())));
         try {
             server.close();
             prepare(config, memberships, false);
@@ -316,7 +337,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         return "ZooKeeper's log is damaged and there is no other copy: " + describe(damage) + "; " + hint;
     }
 
-    private static String describe(LogScanResult.Damaged damage) {
+    static String describe(LogScanResult.Damaged damage) {
         return damage.file() + " at byte " + damage.offset() + ": " + damage.what();
     }
 

@@ -37,9 +37,12 @@ public record Membership(long version, List<Peer> voters) {
         return version != FOUNDING;
     }
 
-    /** The membership with which a standalone server becomes an ensemble of one. Real changes have zxids as versions, which are higher. */
-    static Membership ofFormerStandalone(Peer server) {
-        return new Membership(FOUNDING + 1, List.of(server));
+    /**
+     * The membership with which a server becomes an ensemble of one. Real changes have zxids as versions, which are higher, because the
+     * first leader has a later epoch.
+     */
+    static Membership ofOnly(Peer server, long acceptedEpoch) {
+        return new Membership(acceptedEpoch << 32 | 1, List.of(server));
     }
 
     /** The servers as ZooKeeper writes them, separated by commas. */

@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,6 +104,28 @@ final class ZooKeeperDirectory {
 
     void writeMyId(int id) {
         write(root.resolve("myid"), Integer.toString(id));
+    }
+
+    /** The highest epoch that this server has promised to a leader; 0 if it never had one, or if the file is damaged. */
+    long acceptedEpoch() {
+        Path file = data.resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME);
+        try {
+            String text = Files.exists(file) ? new String(Files.readAllBytes(file), US_ASCII).strip() : "";
+            return text.matches("[0-9]{1,9}") ? Long.parseLong(text) : 0;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** The first leader of this empty directory gets a higher epoch. */
+    void startAfterEpoch(long epoch) {
+        try {
+            DurableDirectories.create(data);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        write(data.resolve(QuorumPeer.ACCEPTED_EPOCH_FILENAME), Long.toString(epoch));
+        write(data.resolve(QuorumPeer.CURRENT_EPOCH_FILENAME), Long.toString(epoch));
     }
 
     void create() {
@@ -199,7 +222,9 @@ final class ZooKeeperDirectory {
     }
 
     List<Path> damagedSnapshots() {
-        return SnapshotScan.snapshotsIn(data).stream().filter(snapshot -> !SnapshotScan.isWhole(snapshot)).toList();
+        return SnapshotScan.snapshotsIn(data).stream()
+                .filter(snapshot -> !SnapshotScan.isWhole(snapshot))
+                .toList();
     }
 
     /** Renames the data to a name with {@code .<why>-<n>}, and returns it. */

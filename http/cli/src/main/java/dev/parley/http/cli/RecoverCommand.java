@@ -5,20 +5,22 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.PrintingCommand;
-import dev.parley.http.node.directory.OfflineMaintenance;
+import dev.parley.http.node.directory.SurvivorRecovery;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code parley recover --new-log}: what an operator decides when ZooKeeper has lost entries. */
+/** {@code parley recover --new-log}: what an operator decides when the cluster has lost its majority or its log. */
 @Command(
         name = "recover",
-        description = "Founds a new log when the old one is lost (log-behind-replica). It begins behind what the most"
-                + " advanced node has applied, which must not run. What only the old log holds is given up.")
+        description =
+                "Makes a stopped node a cluster of one, with every write that its disk holds. Use it when a majority"
+                        + " of the voters or ZooKeeper's data is lost for good, or to move to another ZooKeeper.")
 final class RecoverCommand extends PrintingCommand {
-    @Option(names = "--new-log", required = true, description = "Says that this is meant.")
+    @Option(names = "--new-log", required = true, description = "Confirms that the old log is given up.")
     boolean newLog;
 
     @Option(names = "--data", paramLabel = "<directory>", required = true, description = "Of the most advanced node.")
@@ -31,20 +33,29 @@ final class RecoverCommand extends PrintingCommand {
     @Override
     public void run() {
         try {
-            var recovered = new OfflineMaintenance(NodeEnvironment.real()).newLog(data);
+            var recovered = SurvivorRecovery.run(data, NodeEnvironment.real());
             print(
                     Endpoint.JSON
                             .createObjectNode()
                             .put("log", recovered.log().toString())
                             .put("former_log", recovered.former().toString())
                             .put("applied_index", recovered.appliedIndex())
-                            .put("revision", recovered.revision()),
+                            .put("revision", recovered.revision())
+                            .put("replayed_entries", recovered.replayedEntries().orElse(0)),
                     "log " + recovered.former() + " is given up for " + recovered.log() + ", which begins behind entry "
                             + recovered.appliedIndex() + " at revision " + recovered.revision()
                             + System.lineSeparator()
-                            + "start this node first; the others need empty table directories");
+                            + sources(recovered.replayedEntries()) + "; the last revision is " + recovered.revision()
+                            + System.lineSeparator()
+                            + "start this node first; it serves alone, and the others join with empty directories");
         } catch (StartFailure failure) {
             throw new CommandFailure(ExitCode.FAILED, failure.getMessage());
         }
+    }
+
+    private static String sources(OptionalLong replayed) {
+        return replayed.isPresent()
+                ? "kept the tables and " + replayed.getAsLong() + " later entries of ZooKeeper's log"
+                : "kept the tables only, because this directory has no copy of ZooKeeper's log";
     }
 }

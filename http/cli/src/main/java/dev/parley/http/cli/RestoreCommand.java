@@ -142,7 +142,7 @@ final class RestoreCommand extends PrintingCommand {
                             + restored.sourceRevision() + " of cluster "
                             + restored.contents().cluster() + " into " + data + System.lineSeparator() + "cluster "
                             + restored.cluster() + " begins at revision " + restored.revision()
-                            + "; start this node first, then empty ones");
+                            + "; start this node first, then join empty ones");
         } catch (IOException failure) {
             throw FileFailure.of(failure);
         } catch (StartFailure failure) {

@@ -7,6 +7,7 @@ import dev.parley.http.node.Node;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.runtime.HaltOnFault;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.node.runtime.RestartRequired;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartSpace;
 import java.io.IOException;
@@ -32,13 +33,19 @@ final class RunningNode {
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
-    private final Node node;
+    private final NodeConfig config;
+    private volatile Node node;
     private final CompletableFuture<String> stopped = new CompletableFuture<>();
     private final AtomicInteger exitCode = new AtomicInteger(ExitCode.OK);
     private volatile boolean stopping;
 
-    private RunningNode(Node node) {
-        this.node = node;
+    private RunningNode(NodeConfig config) {
+        this.config = config;
+        this.node = open(config);
+    }
+
+    private static Node open(NodeConfig config) {
+        return Node.open(config, BuildVersion.text(), NodeEnvironment.real());
     }
 
     /** @throws CommandFailure when it cannot start */
@@ -48,7 +55,7 @@ final class RunningNode {
             return config;
         });
         try {
-            var running = new RunningNode(Node.open(config, BuildVersion.text(), NodeEnvironment.real()));
+            var running = new RunningNode(config);
             Runtime.getRuntime().addShutdownHook(new Thread(running::stop, "stop"));
             return running;
         } catch (StartFailure failure) {
@@ -93,7 +100,7 @@ final class RunningNode {
         long since = now;
         try {
             while (!stopping && System.nanoTime() - deadline < 0) {
-                if (node.awaitReady(LOOK_EVERY)) {
+                if (becomesReady()) {
                     return true;
                 }
                 if (node.end().isDone()) {
@@ -115,6 +122,26 @@ final class RunningNode {
         } catch (StartFailure failure) {
             throw abandoned(new CommandFailure(ExitCode.FAILED, failure.getMessage()));
         }
+    }
+
+    private boolean becomesReady() {
+        try {
+            return node.awaitReady(LOOK_EVERY);
+        } catch (RestartRequired restart) {
+            reopen();
+            return false;
+        }
+    }
+
+    private synchronized void reopen() {
+        if (!stopping) {
+            node.close();
+            node = open(config);
+        }
+    }
+
+    private synchronized void closeNode() {
+        node.close();
     }
 
     /** Ends the process when {@code parent} ends, which it does when the parent dies in whatever way. */
@@ -157,7 +184,7 @@ final class RunningNode {
             }
         });
         try {
-            node.close();
+            closeNode();
         } catch (RuntimeException fault) {
             new HaltOnFault().fault("a node stops in order", fault);
         }

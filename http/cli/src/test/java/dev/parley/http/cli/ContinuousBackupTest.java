@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.TestPorts;
+import dev.parley.http.cli.cert.SecureNodes;
+import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
@@ -44,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("extended")
 final class ContinuousBackupTest {
     private static final int RESTORED = 4;
+    private static final String SECRET = "the-secret-of-this-test";
 
     @TempDir
     Path directory;
@@ -54,6 +57,7 @@ final class ContinuousBackupTest {
     private final List<Thread> threads = new ArrayList<>();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final ByteArrayOutputStream followerOutput = new ByteArrayOutputStream();
+    private final Map<String, String> environment = new HashMap<>(Map.of(Endpoint.VARIABLE, url(1)));
     private volatile boolean writing = true;
 
     @AfterEach
@@ -147,6 +151,36 @@ final class ContinuousBackupTest {
         assertFalse(Files.exists(directory.resolve("restored")));
         assertTrue(restore(0, "--to-revision", Long.toString(continued))
                 .startsWith("restored revision " + continued + " "));
+    }
+
+    @Test
+    void aFollowerNeedsItsRightsOverTlsAndTakesFullBackupsOnSchedule() throws Exception {
+        SecureNodes secure = SecureNodes.in(directory);
+        ConfigSources sources = sources(1, "n1");
+        secure.settings().forEach((setting, value) -> sources.flag(setting.key(), value));
+        nodes.put(1, Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real()));
+        awaitReady(1);
+        String url = "https://127.0.0.1:" + httpPort(1);
+        secure.enforce(url, SECRET);
+        environment.put(Endpoint.VARIABLE, url);
+        environment.put("PARLEY_CA_FILE", secure.authority().toString());
+
+        String anonymous = run(ExitCode.FAILED, "backup", "--follow", path("backup"));
+        assertTrue(anonymous.contains("token"), anonymous);
+        assertEquals(List.of(), pieces("log-"));
+
+        environment.put(AccessFile.VARIABLE, secure.access().toString());
+        follow("--full-every", "1s");
+        awaitBackedUp();
+        long revision = Long.parseLong(run(0, "kv", "put", "a", "x").strip());
+        ParleyProcess.await(
+                "a later full backup", () -> followerOutput().contains("full backup of revision " + revision + ","));
+        awaitBackedUp();
+        stopThreads();
+
+        assertFalse(followerOutput().contains("gap"), this::followerOutput);
+        assertTrue(pieces("full-").size() >= 2, this::followerOutput);
+        assertTrue(restore(0).startsWith("restored revision " + revision + " "));
     }
 
     @ParameterizedTest
@@ -255,17 +289,22 @@ final class ContinuousBackupTest {
 
     private int execute(ByteArrayOutputStream output, String... words) {
         var out = new StandardOutput(output, StreamKind.OTHER);
-        var environment = Map.of(Endpoint.VARIABLE, url(1));
-        return new CommandTree(Terminal.of(InputStream.nullInputStream(), StreamKind.OTHER, out, output, environment))
+
+        return new CommandTree(Terminal.of(
+                        InputStream.nullInputStream(), StreamKind.OTHER, out, output, Map.copyOf(environment)))
                 .run(words);
     }
 
-    private void start(int node, String data, boolean oneOfThree) {
-        var sources = new ConfigSources()
+    private ConfigSources sources(int node, String data) {
+        return new ConfigSources()
                 .flag("node.id", "n" + node)
-                .flag("cluster.secret", "the-secret-of-this-test")
+                .flag("cluster.secret", SECRET)
                 .flag("data.directory", path(data))
                 .flag("http.port", Integer.toString(httpPort(node)));
+    }
+
+    private void start(int node, String data, boolean oneOfThree) {
+        ConfigSources sources = sources(node, data);
         if (oneOfThree) {
             sources.flag("zookeeper.embedded.server-id", Integer.toString(node))
                     .flag(

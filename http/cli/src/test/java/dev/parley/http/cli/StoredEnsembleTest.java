@@ -10,7 +10,7 @@ import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Ports;
 import dev.parley.http.node.config.ZooKeeperPeer;
-import dev.parley.http.node.directory.OfflineMaintenance;
+import dev.parley.http.node.directory.SurvivorRecovery;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import java.io.IOException;
@@ -75,7 +75,7 @@ final class StoredEnsembleTest {
         assertEquals(ensemble, Files.readString(stored));
 
         nodes.values().forEach(Node::close);
-        new OfflineMaintenance(NodeEnvironment.real()).newLog(directory.resolve("n3"));
+        SurvivorRecovery.run(directory.resolve("n3"), NodeEnvironment.real());
         start(3, NO_PEERS);
         awaitReady(3);
         write(3, "recovered");

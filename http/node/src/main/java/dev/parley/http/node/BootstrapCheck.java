@@ -26,7 +26,7 @@ final class BootstrapCheck {
     private final boolean zookeeperBeganEmpty;
     private final AtomicBoolean followsLog;
     private volatile Optional<UUID> log = Optional.empty();
-    private final boolean bringsData;
+    private final List<String> formerLogs;
     private final List<ZooKeeperPeer> others;
     private final PeerClient client;
     private final Map<ZooKeeperPeer, Word> lastAnswers = new ConcurrentHashMap<>();
@@ -35,24 +35,24 @@ final class BootstrapCheck {
      * @param mayBegin whether the configuration lets this node found a log
      * @param zookeeperBeganEmpty whether the embedded server had acknowledged nothing when this process began
      * @param followsLog whether the tables belong to a log
-     * @param bringsData whether the tables came out of a backup, and begin a log that nobody has founded yet
+     * @param formerLogs the logs that a recovery of this node has given up
      */
     BootstrapCheck(
             boolean mayBegin,
             boolean zookeeperBeganEmpty,
             boolean followsLog,
-            boolean bringsData,
+            List<String> formerLogs,
             List<ZooKeeperPeer> others,
             PeerClient client) {
         this.mayBegin = mayBegin;
         this.zookeeperBeganEmpty = zookeeperBeganEmpty;
         this.followsLog = new AtomicBoolean(followsLog);
-        this.bringsData = bringsData;
+        this.formerLogs = formerLogs;
         this.others = others;
         this.client = client;
     }
 
-    /** This node has joined the cluster of this log. */
+    /** This node has joined the cluster of this log, or is about to found it for its own data. */
     void joined(UUID followed) {
         log = Optional.of(followed);
         followsLog.set(true);
@@ -109,8 +109,25 @@ final class BootstrapCheck {
         return followsLog.get();
     }
 
-    boolean bringsData() {
-        return bringsData;
+    List<String> formerLogs() {
+        return formerLogs;
+    }
+
+    /** Whether the configuration lets this node found a log. */
+    boolean mayBegin() {
+        return mayBegin;
+    }
+
+    /** The id of the cluster whose data the peers have, unless one of them confirms this node's own. */
+    Optional<String> otherClusterOfPeers(String own) {
+        List<String> ids = others.stream()
+                .flatMap(peer -> Optional.ofNullable(lastAnswers.get(peer)).stream())
+                .filter(word -> word.followsLog() || word.bringsData())
+                .map(Word::cluster)
+                .toList();
+        return ids.contains(own)
+                ? Optional.empty()
+                : ids.stream().filter(id -> !id.isEmpty()).findFirst();
     }
 
     boolean zookeeperBeganEmpty() {
@@ -120,9 +137,11 @@ final class BootstrapCheck {
     /**
      * What a peer says of itself.
      *
+     * @param bringsData whether it has restored a backup and waits for all peers, as earlier releases do
      * @param otherServers the ids in its ensemble, without its own; empty if it runs a release that does not report them
      */
     private record Word(
+            String cluster,
             boolean followsLog,
             boolean bringsData,
             boolean zookeeperEmpty,
@@ -139,6 +158,7 @@ final class BootstrapCheck {
         return switch (client.get(peer.url(), InternalApi.FRESHNESS)) {
             case PeerClient.Reply.Answer(var content) -> {
                 var word = new Word(
+                        content.path("cluster").asText(""),
                         content.path("follows_log").asBoolean(true),
                         content.path("brings_data").asBoolean(false),
                         content.path("zookeeper_empty").asBoolean(false),
@@ -157,11 +177,6 @@ final class BootstrapCheck {
      * directories hold is no matter here, or a first formation that was interrupted could never be finished.
      */
     boolean mayFound() {
-        return !bringsData && mayFoundForOwnData();
-    }
-
-    /** As {@link #mayFound}, for a node whose own tables came out of a backup: then only it may. */
-    boolean mayFoundForOwnData() {
         Predicate<Word> hasNoData = word -> !word.followsLog() && !word.bringsData();
         return mayBegin
                 && !followsLog()

@@ -9,6 +9,8 @@ import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.StoreFiles;
 import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.log.LogIndex;
+import dev.parley.store.table.Checkpoint;
 import java.time.Duration;
 
 /**
@@ -16,6 +18,7 @@ import java.time.Duration;
  * appear. The node owns everything that is opened here as soon as it is open.
  */
 final class ClusterJoin {
+    private static final Duration LAST_FLUSH_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(1);
     private static final Duration LOOK_AT_SERVER_EVERY = Duration.ofMillis(5);
     private static final Duration AGAIN_LATER = Duration.ofSeconds(1);
@@ -59,8 +62,17 @@ final class ClusterJoin {
                     .ifPresent(log -> {
                         runtime.own(voters.start(setup.self().node(), server, connection));
                         replicaStart.follow(ensemble, connection, log);
+                        runtime.own(this::flushUnlessLogIsLocal);
                     });
         });
+    }
+
+    /** A recovery finds only what is on this node's disk, and without a server of its own the node has no log there. */
+    private void flushUnlessLogIsLocal() {
+        if (server.running().isEmpty()) {
+            var applied = new LogIndex(runtime.replica().status().appliedIndex());
+            storeFiles.durable(applied, LAST_FLUSH_TIMEOUT).ifPresent(Checkpoint::close);
+        }
     }
 
     private EnsembleConnection connect(Ensemble ensemble) {

@@ -49,6 +49,12 @@ public final class ClusterLookup {
     }
 
     static Answer ask(String url, NodeConfig config, Patience patience) {
+        if (new NodeIdentity(config.dataDirectory().resolve("identity"))
+                .newLog()
+                .isPresent()) {
+            throw new StartFailure("the data in " + config.dataDirectory()
+                    + " was restored or recovered, and begins a new cluster; start this node without --join");
+        }
         String secret = config.secret().orElseThrow();
         Optional<NodeTls> tls = CertificateWatch.open(config, System::currentTimeMillis);
         Optional<Answer> earlier = remembered(config.dataDirectory());

@@ -36,17 +36,21 @@ final class EnsembleStart {
             case ZooKeeperSettings.External external -> {
                 if (tables.newLog().isPresent()) {
                     guard.forgetMembership();
+                } else {
+                    tables.history().requireLogInUse();
                 }
                 yield Optional.of(new Ensemble.External(external.hosts()));
             }
+            case ZooKeeperSettings.Embedded embedded when tables.newLog().isPresent() -> beginAlone(embedded, guard);
             case ZooKeeperSettings.Embedded embedded -> {
                 runtime.replica().shut("peers");
+                tables.history().requireLogInUse();
                 progress.waitsFor("at the first start every peer must be there, and not all of "
                         + messages.urls(embedded.others()) + " answer");
                 tables.store()
                         .log()
                         // After a change of the voters, the founding addresses may belong to another cluster.
-                        .filter(log -> tables.newLog().isEmpty() && !guard.hasMembership())
+                        .filter(log -> !guard.hasMembership())
                         .flatMap(tables.bootstrap()::peerOfAnotherLog)
                         .ifPresent(peer -> {
                             throw new StartFailure(messages.otherCluster(peer.url()));
@@ -57,6 +61,7 @@ final class EnsembleStart {
                         .filter(first ->
                                 embedded.others().isEmpty() && !guard.hasMembership() || canListen(embedded.self()))
                         .map(first -> {
+                            tables.history().requireClusterOf(tables.bootstrap());
                             guard.admit(embedded, () -> requireSameEnsembleAsPeers(embedded));
                             return server.open(embedded, first);
                         });
@@ -64,12 +69,20 @@ final class EnsembleStart {
         };
     }
 
-    private void requireSameEnsembleAsPeers(ZooKeeperSettings.Embedded embedded) {
-        if (tables.newLog().isEmpty()) {
-            tables.bootstrap().peerOfAnotherEnsemble(embedded.serverId()).ifPresent(peer -> {
-                throw new StartFailure(messages.otherEnsemble(peer));
-            });
+    /** After a restore or a recovery, the node is the only voter until others have copied its data. */
+    private Optional<Ensemble> beginAlone(ZooKeeperSettings.Embedded embedded, EnsembleGuard guard) {
+        tables.history().requireNoOtherLog(tables.newLog().orElseThrow().log());
+        if (!embedded.others().isEmpty() && !canListen(embedded.self())) {
+            return Optional.empty();
         }
+        guard.beginAlone(embedded);
+        return Optional.of(server.open(embedded, true));
+    }
+
+    private void requireSameEnsembleAsPeers(ZooKeeperSettings.Embedded embedded) {
+        tables.bootstrap().peerOfAnotherEnsemble(embedded.serverId()).ifPresent(peer -> {
+            throw new StartFailure(messages.otherEnsemble(peer));
+        });
     }
 
     /**

@@ -122,8 +122,10 @@ final class InternalApi implements InternalAnswers {
         return switch (path) {
             case FRESHNESS -> {
                 BootstrapCheck now = freshness.get();
-                yield "{\"cluster\":\"" + cluster + "\",\"follows_log\":" + now.followsLog() + ",\"brings_data\":"
-                        + now.bringsData() + ",\"zookeeper_empty\":"
+                yield "{\"cluster\":\"" + cluster + "\",\"follows_log\":" + now.followsLog() + ",\"former_logs\":"
+                        + now.formerLogs().stream()
+                                .map(log -> "\"" + log + "\"")
+                                .toList() + ",\"zookeeper_empty\":"
                         + now.zookeeperBeganEmpty() + ",\"other_servers\":" + now.otherServerIds() + ",\"log\":\""
                         + now.log().map(UUID::toString).orElse("") + "\"}";
             }

@@ -31,7 +31,7 @@ final class JoinProgress {
         return presence;
     }
 
-    /** @param sentence what keeps this node from joining, without a final period */
+    /** @param sentence what keeps this node from joining, without a final period; empty once it has joined */
     void waitsFor(String sentence) {
         waitsFor = sentence;
     }

@@ -66,12 +66,15 @@ final class LogDiscovery {
             return LogFormation.form(
                     connection,
                     known,
-                    tables.bootstrap()::mayFound,
+                    () -> tables.bootstrap().mayFound() && tables.history().mayFoundIn(connection),
                     runtime.environment().ids());
         }
         Formed formed = tables.newLog()
                 .get()
-                .form(connection, tables.store().durable().applied(), tables.bootstrap()::mayFoundForOwnData);
+                .form(
+                        connection,
+                        tables.store().durable().applied(),
+                        tables.bootstrap().mayBegin());
         if (formed instanceof Formed.Found || formed instanceof Formed.Founded) {
             setup.directory().identity().forgetNewLog();
         }
@@ -95,6 +98,7 @@ final class LogDiscovery {
                 shutUntilDecided(reason, detail);
             }
             case PEERS_NOT_FRESH -> {
+                tables.history().requireClusterOf(tables.bootstrap());
                 runtime.replica().shut(reason.code());
                 progress.waitsFor(messages.ensemble() + " is empty: " + detail);
                 progress.warnOnce(reason.code(), detail);

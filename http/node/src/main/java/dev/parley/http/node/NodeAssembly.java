@@ -186,7 +186,7 @@ final class NodeAssembly {
         // Both take their time, and neither needs the other to begin.
         StartTask.run("listen", http, () -> runtime.own(port.listen(id, cluster, services, audit, mark)));
         try {
-            agreed.open(progress, server, voters, board, gossip);
+            agreed.open(progress, server, voters, board, gossip, monitor::mustEnd);
             agreed.startLoops(board.events(), gossip, outgoing);
             tls.ifPresent(ours -> follow(ours, cluster, board.events()));
             config.voters()

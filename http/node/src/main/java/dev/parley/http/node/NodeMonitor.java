@@ -110,6 +110,11 @@ final class NodeMonitor implements AutoCloseable {
         return end.copy();
     }
 
+    /** @param reason why the node cannot stay in the cluster */
+    void mustEnd(String reason) {
+        end.complete(reason);
+    }
+
     /** From now on parts end because they are told to, which is no failure. */
     void expectStop() {
         observe(true);

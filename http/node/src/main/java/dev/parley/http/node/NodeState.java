@@ -56,6 +56,11 @@ record NodeState(
     }
 
     @Override
+    public String waitingFor() {
+        return progress.waitsFor();
+    }
+
+    @Override
     public long logBytesMax() {
         return progress.logBytesMax();
     }

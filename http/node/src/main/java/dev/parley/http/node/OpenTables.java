@@ -17,5 +17,6 @@ record OpenTables(
         StateStore store,
         Optional<UnfoundedLog> newLog,
         BootstrapCheck bootstrap,
+        HistoryGuard history,
         SnapshotSource snapshots,
         SnapshotLender lender) {}

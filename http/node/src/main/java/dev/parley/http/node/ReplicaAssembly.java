@@ -15,6 +15,7 @@ import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.StoreFiles;
 import dev.parley.http.node.directory.UnfoundedLog;
+import dev.parley.http.node.ensemble.PeerPromotion;
 import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.StartTask;
 import dev.parley.http.node.snapshot.SnapshotFetch;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -67,9 +69,20 @@ final class ReplicaAssembly {
         Node.awaitEnd(joined);
     }
 
-    /** Opens the tables, and begins to join the cluster. */
-    void open(JoinProgress progress, NodeServer server, VoterService voters, StatusBoard board, GossipParts gossip) {
+    /**
+     * Opens the tables, and begins to join the cluster.
+     *
+     * @param end is given the reason if the node cannot stay in the cluster
+     */
+    void open(
+            JoinProgress progress,
+            NodeServer server,
+            VoterService voters,
+            StatusBoard board,
+            GossipParts gossip,
+            Consumer<String> end) {
         OpenTables tables = openTables(progress);
+        boolean beganEmpty = tables.store().log().isEmpty();
         var join = new ClusterJoin(setup, runtime, progress, server, voters, storeFiles);
         var ensembleStart = new EnsembleStart(setup, runtime, tables, progress, server);
         var discovery = new LogDiscovery(setup, runtime, tables, progress);
@@ -79,6 +92,14 @@ final class ReplicaAssembly {
             join.run(ensembleStart, discovery, replicaStart);
             return null;
         });
+        Thread.ofVirtual().name("history-guard").start(() -> tables.history()
+                .watch(() -> runtime.replica().status().ready(), end, runtime.stop()));
+        if (beganEmpty
+                && setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
+                && !embedded.others().isEmpty()) {
+            var promotion = new PeerPromotion(setup.self().node(), embedded, voters, runtime.replica());
+            Thread.ofVirtual().name("peer-promotion").start(() -> promotion.run(runtime.stop()));
+        }
     }
 
     private OpenTables openTables(JoinProgress progress) {
@@ -96,7 +117,9 @@ final class ReplicaAssembly {
         Optional<UnfoundedLog> newLog = UnfoundedLog.in(directory.identity());
         newLog.ifPresent(pending -> pending.checkTables(store, directory));
         storeFiles.open(store);
-        bootstrap.complete(bootstrapCheck(cluster, directory, store, newLog));
+        BootstrapCheck check = bootstrapCheck(cluster, directory, store);
+        newLog.ifPresent(pending -> check.joined(pending.log()));
+        bootstrap.complete(check);
         lender.complete(runtime.own(new SnapshotLender(storeFiles, runtime.replica(), runtime.environment())));
         var snapshots = new SnapshotFetch(
                 directory.tables(),
@@ -108,7 +131,8 @@ final class ReplicaAssembly {
                 runtime.environment().ids(),
                 runtime.stop(),
                 progress::rebuild);
-        return new OpenTables(store, newLog, bootstrap.join(), snapshots, lender.join());
+        var history = new HistoryGuard(cluster, directory, store, () -> urlsKnownOfOthers(self, directory));
+        return new OpenTables(store, newLog, check, history, snapshots, lender.join());
     }
 
     /** Starts what works on the agreed state: votes on the configuration, hooks, and the comparison of digests. */
@@ -155,24 +179,22 @@ final class ReplicaAssembly {
         return List.copyOf(urls);
     }
 
-    private BootstrapCheck bootstrapCheck(
-            ClusterAccess cluster, NodeDirectory directory, TableStore store, Optional<UnfoundedLog> newLog) {
-        boolean bringsData = newLog.map(UnfoundedLog::bringsData).orElse(false);
+    private BootstrapCheck bootstrapCheck(ClusterAccess cluster, NodeDirectory directory, TableStore store) {
         // Tables that are gone are no beginning: what they followed may be all that is left.
-        boolean hasFollowed =
+        boolean followsLog =
                 store.log().isPresent() || directory.identity().knownLog().isPresent();
-        boolean followsLog = hasFollowed && !bringsData;
+        List<String> formerLogs = directory.identity().formerLogs();
         var client = new PeerClient(cluster.secret(), cluster.peers());
         return switch (setup.config().zookeeper()) {
             case ZooKeeperSettings.External external ->
-                new BootstrapCheck(external.mayFound(), false, followsLog, bringsData, List.of(), client);
+                new BootstrapCheck(external.mayFound(), false, followsLog, formerLogs, List.of(), client);
             case ZooKeeperSettings.Embedded embedded ->
                 new BootstrapCheck(
                         true,
                         EmbeddedZooKeeper.holdsNoTransaction(
                                 cluster.embedded(directory.zookeeper()).orElseThrow()),
                         followsLog,
-                        bringsData,
+                        formerLogs,
                         embedded.others(),
                         client);
         };

@@ -97,6 +97,7 @@ final class ReplicaStart {
                 standsAside,
                 runtime.loops().part("leadership")));
         runtime.replica().open(replica);
+        progress.waitsFor("");
         var self = new AnnouncedMember(setup.self().node(), setup.self().incarnation(), url, setup.version(), false);
         var presence = runtime.own(MemberAnnouncement.open(connection, self, progress.presence()::update));
         // The first thing to go when the node stops, so that the others know that it is on purpose.

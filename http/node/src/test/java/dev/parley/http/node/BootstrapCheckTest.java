@@ -87,14 +87,6 @@ final class BootstrapCheckTest {
         var empty = freshness(true, false, restored, peer(200, false, true));
         assertEquals(Optional.of(true), empty.isFirstFormation(pause));
         assertFalse(empty.mayFound());
-
-        var bringing = new BootstrapCheck(
-                true, true, false, true, List.of(peer(200, false, true)), new PeerClient(SECRET, PeerHttp.PLAIN));
-        assertFalse(bringing.mayFound());
-        assertTrue(bringing.mayFoundForOwnData());
-        var twoOfThem =
-                new BootstrapCheck(true, true, false, true, List.of(restored), new PeerClient(SECRET, PeerHttp.PLAIN));
-        assertFalse(twoOfThem.mayFoundForOwnData());
     }
 
     @Test
@@ -141,7 +133,7 @@ final class BootstrapCheckTest {
 
     private static BootstrapCheck freshness(boolean zookeeperEmpty, boolean followsLog, ZooKeeperPeer... others) {
         return new BootstrapCheck(
-                true, zookeeperEmpty, followsLog, false, List.of(others), new PeerClient(SECRET, PeerHttp.PLAIN));
+                true, zookeeperEmpty, followsLog, List.of(), List.of(others), new PeerClient(SECRET, PeerHttp.PLAIN));
     }
 
     private ZooKeeperPeer peer(int status, boolean followsLog, boolean zookeeperEmpty) throws IOException {

@@ -28,6 +28,11 @@ public interface NodeFacts {
         return Optional.empty();
     }
 
+    /** What keeps this node from joining its cluster, in words; empty once it has joined. */
+    default String waitingFor() {
+        return "";
+    }
+
     /** Where damaged tables were renamed to, as far as this process knows. */
     default List<String> setAside() {
         return List.of();

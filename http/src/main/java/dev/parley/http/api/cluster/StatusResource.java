@@ -142,6 +142,9 @@ public final class StatusResource implements Resource {
             json.endArray();
         }
         facts.diskShortage().ifPresent(shortage -> DiskReport.write(json, shortage));
+        if (!facts.waitingFor().isEmpty()) {
+            json.name("waiting_for").text(facts.waitingFor());
+        }
         if (!status.problem().isEmpty()) {
             json.name("problem").text(status.problem());
         }

@@ -1,6 +1,11 @@
 package dev.parley.store.backup.continuous;
 
+import static dev.parley.store.backup.OfflineTables.apply;
+import static dev.parley.store.backup.OfflineTables.flush;
+import static dev.parley.store.backup.OfflineTables.open;
+
 import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.backup.continuous.BackupCatalog.RestoreChain;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.log.LogEvent.StoredEntry;
@@ -12,19 +17,15 @@ import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Applied;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
-import dev.parley.store.table.TableConfig;
 import dev.parley.store.table.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /** Brings the tables of a full backup forward to a recovery point, by applying log entries with the code that the nodes use. */
 public final class LogReplay {
-    private static final long FLUSH_POLL_NANOS = 2_000_000;
 
     private final BackupDirectory directory;
     private final RestoreChain chain;
@@ -100,30 +101,6 @@ public final class LogReplay {
                 : entry;
     }
 
-    private static Applied apply(Applier applier, StoredEntry entry) {
-        return switch (applier.apply(entry)) {
-            case Applier.Step.Done done -> done.applied();
-            case Applier.Step.Impossible(String problem, String detail) ->
-                throw new StoreFailure("cannot replay the log (" + problem + "): " + detail);
-        };
-    }
-
-    private static TableStore open(Path tables) {
-        return TableStore.open(
-                tables,
-                TableConfig.DEFAULT,
-                task -> Thread.ofPlatform().daemon().name("replay-tables").start(task),
-                () -> new UUID(0, 0));
-    }
-
-    private static void flush(TableStore store, LongSupplier nanos) {
-        while (!store.durable().equals(store.position())) {
-            store.requestFlush();
-            store.maintain(nanos.getAsLong());
-            LockSupport.parkNanos(FLUSH_POLL_NANOS);
-        }
-    }
-
     /** Applies the entries that lie wholly before the point. */
     private final class Run {
         private final TableStore store;
@@ -150,7 +127,7 @@ public final class LogReplay {
                     firstAfterPoint = Optional.of(stored);
                     return;
                 }
-                LogReplay.apply(applier, stored);
+                OfflineTables.apply(applier, stored);
                 if (store.position().revision() != entry.revision()) {
                     throw new StoreFailure("entry " + index + " led to revision " + entry.revision()
                             + " in the cluster, and to " + store.position().revision() + " in the replay");

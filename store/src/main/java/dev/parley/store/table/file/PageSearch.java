@@ -1,11 +1,11 @@
 package dev.parley.store.table.file;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.parley.store.table.file.NodeSerializer.Node;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,11 @@
 package dev.parley.http.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.view.Members;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Judges what a node says of itself and of the others. */
@@ -20,7 +23,8 @@ public final class ClusterCheck {
     public static List<Diagnosis> of(JsonNode ready, JsonNode status, JsonNode members, JsonNode access) {
         var check = new ClusterCheck();
         check.readiness(ready, status);
-        check.log(status);
+        check.damagedTables(status);
+        check.log(status, members);
         check.members(members);
         check.voters(status, members.path("members").size());
         check.rights(access);
@@ -29,18 +33,10 @@ public final class ClusterCheck {
 
     private void readiness(JsonNode ready, JsonNode status) {
         String node = status.path("node").asText("the node");
-        String zookeeper = status.path("zookeeper").path("state").asText();
-        if (ready.path("ready").asBoolean()) {
-            findings.add(Diagnosis.ok(node + " serves reads and writes"));
-        } else if (!zookeeper.equals("connected")) {
-            findings.add(Diagnosis.error(
-                    node + " has no quorum: its ZooKeeper is " + zookeeper,
-                    "start the other nodes, or see whether they reach each other's ZooKeeper ports"));
-        } else {
-            findings.add(Diagnosis.error(
-                    node + " is not ready: " + ready.path("detail").asText("no reason is given"),
-                    "its log says more; docs/operating/recovery.md has a section for each reason"));
-        }
+        findings.add(
+                ready.path("ready").asBoolean()
+                        ? Diagnosis.ok(node + " serves reads and writes")
+                        : ReadinessCheck.explain(node, ready, status));
         JsonNode disk = ready.path("disk");
         if (disk.isObject()) {
             findings.add(Diagnosis.error(
@@ -51,11 +47,35 @@ public final class ClusterCheck {
         }
     }
 
-    private void log(JsonNode status) {
-        for (JsonNode holder : status.path("trim_held_by")) {
+    private void damagedTables(JsonNode status) {
+        for (JsonNode directory : status.path("set_aside")) {
             findings.add(Diagnosis.warning(
-                    "the log grows because " + holder.asText() + " has not stored what the others have",
-                    "start it, or forget it: parley members remove " + holder.asText()));
+                    status.path("node").asText() + " has set damaged tables aside in " + directory.asText(),
+                    "check the disk, then delete that directory"));
+        }
+    }
+
+    /** A node that runs holds the log only until its next report, as every node does that has just joined. */
+    private void log(JsonNode status, JsonNode members) {
+        Set<String> running = new HashSet<>();
+        for (JsonNode member : members.path("members")) {
+            if (!Set.of("away", "suspected").contains(member.path("state").asText("away"))) {
+                running.add(member.path("id").asText());
+            }
+        }
+        for (JsonNode holder : status.path("trim_held_by")) {
+            if (!running.contains(holder.asText())) {
+                findings.add(Diagnosis.warning(
+                        "the log grows because " + holder.asText() + " has not stored what the others have",
+                        "start it, or forget it: parley members remove " + holder.asText()));
+            }
+        }
+        int registered = members.path("members").size();
+        if (registered > 0 && running.size() < Members.storesToTrim(registered)) {
+            findings.add(Diagnosis.warning(
+                    "only " + running.size() + " of " + registered
+                            + " members run, so the log is not trimmed, and writes stop when it is full",
+                    "start the others, or forget those that are gone: parley members remove <id>"));
         }
     }
 

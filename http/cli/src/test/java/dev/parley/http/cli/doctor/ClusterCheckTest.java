@@ -1,6 +1,7 @@
 package dev.parley.http.cli.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,6 +9,8 @@ import dev.parley.http.cli.doctor.Diagnosis.Level;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClusterCheckTest {
     private static final String READY = "{'ready':true}";
@@ -26,7 +29,8 @@ final class ClusterCheckTest {
         assertEquals(
                 List.of(Diagnosis.error(
                         "n1 has no quorum: its ZooKeeper is suspended",
-                        "start the other nodes, or see whether they reach each other's ZooKeeper ports")),
+                        "start the other nodes, or see whether they reach each other's ZooKeeper ports; if a majority is lost for good,"
+                                + " stop all nodes and run parley recover --new-log on the most advanced one")),
                 troubles("{'detail':'no'}", STATUS.replace("connected", "suspended"), THREE, ENFORCED));
         assertEquals(
                 "n1 refuses writes: 100 MiB are free in /data, and storage.reserve asks for 256 MiB",
@@ -67,6 +71,46 @@ final class ClusterCheckTest {
                 troubles(READY, status, THREE, ENFORCED).stream()
                         .map(Diagnosis::what)
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'rebuild':{'state':'waiting','why':'page 3 is damaged'} | page 3 is damaged     | parley restore
+            'rebuild':{'state':'fetching','from':'http://n2'}       | tables of http://n2   | continues by itself
+            'problem':'log-behind-replica'                          | log-behind-replica    | parley recover --new-log
+            'problem':'entry-of-newer-format'                       | entry-of-newer-format | start the version
+            'problem':'no-access'                                   | no-access             | --secret-file
+            'problem':'segment-missing'                             | segment-missing       | is damaged
+            'problem':'internal-error'                              | internal-error        | report the fault
+            'waiting_for':'ZooKeeper is empty'                      | ZooKeeper is empty    | parley recover --new-log
+            """)
+    void aStateThatLastsIsNamedWithItsRemedy(String field, String what, String remedy) throws IOException {
+        Diagnosis found = troubles("{}", STATUS.replace("'node'", field + ",'node'"), THREE, ENFORCED)
+                .getFirst();
+
+        assertEquals(Level.ERROR, found.level());
+        assertTrue(found.what().contains(what) && found.remedy().contains(remedy), found::toString);
+    }
+
+    @Test
+    void damageThatWasRepairedAndALogThatCannotBeTrimmedAreWarnings() throws IOException {
+        String status = STATUS.replace("'node'", "'set_aside':['tables.damaged-1'],'node'");
+        String members = "{'members':[{'id':'n1','state':'ready'},{'id':'n2','state':'away'}]}";
+
+        assertEquals(
+                List.of(
+                        "n1 has set damaged tables aside in tables.damaged-1",
+                        "only 1 of 2 members run, so the log is not trimmed, and writes stop when it is full",
+                        "n2 is away"),
+                troubles(READY, status, members, ENFORCED).stream()
+                        .map(Diagnosis::what)
+                        .toList());
+    }
+
+    @Test
+    void aNodeThatHasJustJoinedIsNotBlamedForTheLog() throws IOException {
+        assertEquals(
+                List.of(), troubles(READY, STATUS.replace("'node'", "'trim_held_by':['n3'],'node'"), THREE, ENFORCED));
     }
 
     private static List<Diagnosis> troubles(String ready, String status, String members, String access)

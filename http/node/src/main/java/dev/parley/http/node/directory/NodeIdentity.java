@@ -14,8 +14,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Who a node is, over restarts: one small file for each fact, replaced as a whole and durable on return. */
 public final class NodeIdentity {
@@ -23,6 +26,7 @@ public final class NodeIdentity {
     private static final int NAME_BYTES = 4;
     private static final String NEW_LOG = "new-log";
     private static final int INCARNATIONS_CHARS_MAX = 2_000;
+    private static final int FORMER_LOGS_MAX = 20;
 
     private final Path directory;
 
@@ -121,6 +125,24 @@ public final class NodeIdentity {
         }
     }
 
+    /** The logs that a recovery of this node has given up, newest first. */
+    public List<String> formerLogs() {
+        return read("former-logs").map(logs -> List.of(logs.split(" "))).orElse(List.of());
+    }
+
+    void rememberFormerLog(String log) {
+        write(
+                "former-logs",
+                Stream.concat(Stream.of(log), formerLogs().stream())
+                        .limit(FORMER_LOGS_MAX)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    /** Replaces the default that a node without data has assumed. */
+    public void adoptCluster(String cluster) {
+        write("cluster", cluster);
+    }
+
     /** See {@link UnfoundedLog}. */
     public Optional<String> newLog() {
         return read(NEW_LOG);
@@ -134,6 +156,7 @@ public final class NodeIdentity {
     public void forgetNewLog() {
         try {
             Files.deleteIfExists(directory.resolve(NEW_LOG));
+            DurableDirectories.force(directory);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -1,6 +1,5 @@
 package dev.parley.http.node.directory;
 
-import dev.parley.store.chat.ChatHistory;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -8,11 +7,10 @@ import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.Restore;
 import dev.parley.store.backup.continuous.LogReplay;
+import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
-import dev.parley.store.table.Checkpoint;
-import dev.parley.store.table.TableMigration;
 import dev.parley.store.table.TableVerification;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,34 +118,6 @@ public final class OfflineMaintenance {
         ambient.secrets().nextBytes(suffix);
         return cluster.substring(0, Math.min(cluster.length(), CLUSTER_PREFIX_CHARS_MAX)) + "-"
                 + HexFormat.of().formatHex(suffix);
-    }
-
-    // -- recover ----------------------------------------------------------------------------------------------------
-
-    /** @param former the log that is given up */
-    public record Recovered(UUID former, UUID log, long appliedIndex, long revision) {}
-
-    /**
-     * Binds a node's tables to a new log, which the node founds at its next start in place of the one in use.
-     *
-     * @throws StartFailure when the node runs, or has no tables that follow a log; nothing was written then
-     */
-    public Recovered newLog(Path data) {
-        if (!Files.isDirectory(data.resolve("identity"))) {
-            throw new StartFailure(data + " is not the data directory of a node");
-        }
-        try (NodeDirectory directory = NodeDirectory.open(data)) {
-            Checkpoint.Description before = TableMigration.inspect(directory.tables());
-            UUID former = before.log()
-                    .orElseThrow(() -> new StartFailure("the tables in " + directory.tables() + " follow no log yet"));
-            UUID log = ambient.ids().get();
-            // The tables first: with the note alone they would be taken for a restore that was not finished.
-            Position position = TableMigration.toLog(directory.tables(), log);
-            new UnfoundedLog(log, true).writeTo(directory.identity());
-            return new Recovered(former, log, position.applied().value(), position.revision());
-        } catch (StoreFailure failure) {
-            throw refusal(failure);
-        }
     }
 
     // -- verify -----------------------------------------------------------------------------------------------------

@@ -8,7 +8,6 @@ import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.StateStore;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 
 /**
  * A log that the tables are bound to already, but that perhaps nobody has founded yet: an operator restored a backup, or
@@ -31,11 +30,6 @@ public record UnfoundedLog(UUID log, boolean replaces) {
         identity.rememberNewLog((replaces ? REPLACE : FOUND) + log);
     }
 
-    /** Whether the tables brought their state with them and follow nobody. */
-    public boolean bringsData() {
-        return !replaces;
-    }
-
     /** @throws StartFailure when the tables are not the ones that were bound to it */
     public void checkTables(StateStore store, NodeDirectory directory) {
         if (!store.log().equals(Optional.of(log))) {
@@ -44,9 +38,9 @@ public record UnfoundedLog(UUID log, boolean replaces) {
         }
     }
 
-    public Formed form(EnsembleConnection connection, LogIndex applied, BooleanSupplier everyPeerIsFresh) {
+    public Formed form(EnsembleConnection connection, LogIndex applied, boolean mayBegin) {
         return replaces
                 ? LogFormation.refound(connection, log, applied)
-                : LogFormation.foundBehind(connection, log, applied, everyPeerIsFresh);
+                : LogFormation.foundBehind(connection, log, applied, () -> mayBegin);
     }
 }

@@ -1,6 +1,8 @@
 package dev.parley.http.node.ensemble;
 
 import dev.parley.coordination.zookeeper.server.DataOrigin;
+import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
+import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.Membership;
 import dev.parley.coordination.zookeeper.server.MembershipStore.Agreement;
 import dev.parley.http.node.config.HttpSettings;
@@ -64,7 +66,7 @@ public final class EnsembleGuard {
         return stored().flatMap(StoredEnsemble::membership).isPresent();
     }
 
-    /** For a node that begins a new log in an external ZooKeeper, and so must not return to its former voters. */
+    /** For a node that continues with a new log, and so must not return to its former voters. */
     public void forgetMembership() {
         stored().ifPresent(ensemble ->
                 identity.rememberEnsemble(ensemble.with(Optional.empty()).text()));
@@ -113,6 +115,22 @@ public final class EnsembleGuard {
         }
         Optional<Agreement> membership =
                 choice instanceof EnsembleChoice.Keep ? stored().flatMap(StoredEnsemble::membership) : Optional.empty();
+        identity.rememberEnsemble(StoredEnsemble.of(settings).with(membership).text());
+    }
+
+    /**
+     * Takes the place of {@link #admit} for a node that begins a new log, which is the only voter whatever its peers are. The caller holds
+     * the directory's lock.
+     */
+    public void beginAlone(Embedded settings) {
+        ZooKeeperPeer self = settings.self();
+        Membership alone = EmbeddedZooKeeper.beginAlone(
+                data.resolve("zookeeper"),
+                new EmbeddedConfig.Peer(self.serverId(), self.host(), self.quorumPort(), self.electionPort()),
+                stored().flatMap(StoredEnsemble::membership).map(Agreement::committed));
+        // Without peers the server runs standalone until a node is promoted, and needs no ports for other servers.
+        Optional<Agreement> membership =
+                settings.others().isEmpty() ? Optional.empty() : Optional.of(Agreement.of(alone));
         identity.rememberEnsemble(StoredEnsemble.of(settings).with(membership).text());
     }
 

@@ -52,9 +52,12 @@ public final class VoterAutopilot {
     }
 
     private boolean mayAct() {
-        Replica.Status status = replica.status();
-        return status.leader()
-                && status.ready()
+        return replica.status().leader() && acceptsChanges(replica);
+    }
+
+    /** Whether this node is up to date, and all members can follow a change of the voters. */
+    static boolean acceptsChanges(Replica replica) {
+        return replica.status().ready()
                 && replica.view()
                         .map(newest -> {
                             try (newest) {

@@ -1,7 +1,7 @@
 package dev.parley.http.node.runtime;
 
 /** A node could not start. The message is one sentence for a person; what was opened was closed again. */
-public final class StartFailure extends RuntimeException {
+public class StartFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public StartFailure(String message) {

@@ -1,0 +1,60 @@
+package dev.parley.http.node.ensemble;
+
+import dev.parley.coordination.zookeeper.voters.EnsembleView;
+import dev.parley.coordination.zookeeper.voters.VoterChange;
+import dev.parley.http.api.cluster.Voters.ChangeResult;
+import dev.parley.http.node.config.ZooKeeperPeer;
+import dev.parley.http.node.config.ZooKeeperSettings.Embedded;
+import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.replica.Replica;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Requests a vote for a node that has started empty with {@code zookeeper.embedded.peers}. After a restore or a recovery, the first node is
+ * the only voter. The other peers are configured to vote, so the cluster regains its voters without a change of the configuration.
+ */
+public final class PeerPromotion {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerPromotion.class);
+    private static final Duration ROUND_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(60);
+
+    private final String node;
+    private final Embedded settings;
+    private final VoterService voters;
+    private final Replica replica;
+
+    public PeerPromotion(String node, Embedded settings, VoterService voters, Replica replica) {
+        this.node = node;
+        this.settings = settings;
+        this.voters = voters;
+        this.replica = replica;
+    }
+
+    /** Returns when this node votes, or when the voters show that its list of peers is outdated. */
+    public void run(StopSignal stop) {
+        List<Integer> peers =
+                settings.peers().stream().map(ZooKeeperPeer::serverId).toList();
+        while (stop.of(ROUND_INTERVAL)) {
+            Optional<EnsembleView> view = voters.view().filter(known -> VoterAutopilot.acceptsChanges(replica));
+            if (view.isEmpty()) {
+                continue;
+            }
+            Set<Integer> voting = view.get().membership().ids();
+            if (voting.contains(settings.serverId()) || !peers.containsAll(voting)) {
+                return;
+            }
+            ChangeResult result = voters.change(VoterChange.promote(node), CHANGE_TIMEOUT);
+            if (result instanceof ChangeResult.Committed) {
+                LOG.atInfo().log("this node votes now, because it is one of zookeeper.embedded.peers");
+                return;
+            }
+            LOG.atDebug().addKeyValue("result", result).log("this node did not get its vote yet");
+        }
+    }
+}

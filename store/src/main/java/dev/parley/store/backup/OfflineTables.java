@@ -1,0 +1,47 @@
+package dev.parley.store.backup;
+
+import dev.parley.store.log.LogEvent.StoredEntry;
+import dev.parley.store.replica.Applier;
+import dev.parley.store.state.StateMachine.Applied;
+import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.table.TableConfig;
+import dev.parley.store.table.TableStore;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/** Applies log entries to tables that no node has open, with the code that the nodes use. */
+public final class OfflineTables {
+
+    private static final long FLUSH_POLL_NANOS = 2_000_000;
+
+    private OfflineTables() {}
+
+    /** Closing the store without {@link #flush} discards what is still in memory. */
+    public static TableStore open(Path tables) {
+        return TableStore.open(
+                tables,
+                TableConfig.DEFAULT,
+                task -> Thread.ofPlatform().daemon().name("replay-tables").start(task),
+                () -> new UUID(0, 0));
+    }
+
+    /** @throws StoreFailure if the entry cannot be applied */
+    public static Applied apply(Applier applier, StoredEntry entry) {
+        return switch (applier.apply(entry)) {
+            case Applier.Step.Done done -> done.applied();
+            case Applier.Step.Impossible(String problem, String detail) ->
+                throw new StoreFailure("cannot replay the log (" + problem + "): " + detail);
+        };
+    }
+
+    /** Returns when all that was applied is durable. */
+    public static void flush(TableStore store, LongSupplier nanos) {
+        while (!store.durable().equals(store.position())) {
+            store.requestFlush();
+            store.maintain(nanos.getAsLong());
+            LockSupport.parkNanos(FLUSH_POLL_NANOS);
+        }
+    }
+}
