@@ -32,6 +32,7 @@ import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
 import dev.parley.http.server.ParleyHttp;
+import dev.parley.store.view.Access;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -137,6 +138,12 @@ final class NodeAssembly {
         var progress = new JoinProgress(config.storage().logBytesMax());
         var server = new NodeServer(setup, runtime.faults());
         var storeFiles = new StoreFiles(config.dataDirectory(), environment.nanos());
+        storeFiles.whenOpen(view -> {
+            // Tables that were restored from a backup come without the mark.
+            if (Access.state(view).mode() == Access.Mode.ENFORCE) {
+                mark.set(true);
+            }
+        });
         var voters = new VoterService(
                 runtime.replica(),
                 progress.presence()::alive,

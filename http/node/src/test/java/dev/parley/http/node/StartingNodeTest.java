@@ -16,6 +16,7 @@ import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
+import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.replica.SingleNode;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +126,7 @@ final class StartingNodeTest {
             assertEquals(503, send("GET /metrics").statusCode());
             assertFalse(node.awaitReady(Duration.ZERO));
         }
+        Files.delete(directory.resolve("identity/enforces-rights")); // as after a restore
         try (Node node = start(false, withOpenMetrics())) {
             assertAllRefused();
             assertTrue(send("GET /metrics").body().contains("parley_ready 0"), node::missing);
@@ -140,6 +143,33 @@ final class StartingNodeTest {
         }
         try (Node node = start(false)) {
             assertEquals(200, send("GET " + CHAT).statusCode(), node::missing);
+        }
+    }
+
+    @Test
+    void aNodeThatWasKilledBeforeItWroteTheMarkServesNobody() throws Exception {
+        Path atKill = Files.createDirectory(directory.resolve("at-kill"));
+        Path running = Files.createDirectory(directory.resolve("running"));
+        try (SingleNode node = SingleNode.start()) {
+            node.useNewestFormat();
+            try (TestServer server = TestServer.start(node.replica(), new NodeIdentity(running).enforcement())) {
+                server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}");
+                // The disk looks like this until the node has reacted to the next change, which may be "enforce".
+                try (Stream<Path> files = Files.list(running)) {
+                    for (Path file : files.toList()) {
+                        Files.copy(file, atKill.resolve(file.getFileName()));
+                    }
+                }
+            }
+        }
+        assertEquals(503, chatAfterStartIn(atKill));
+        assertEquals(200, chatAfterStartIn(running), "a node that stopped in good order knows that rights are off");
+    }
+
+    private static int chatAfterStartIn(Path identity) {
+        try (TestServer server =
+                TestServer.start(new SwitchableReplica(System::nanoTime), new NodeIdentity(identity).enforcement())) {
+            return server.get(CHAT).status();
         }
     }
 

@@ -105,6 +105,9 @@ final class AgreedRights implements AutoCloseable {
             if (hasFollowed || state.mode() == Mode.ENFORCE) {
                 mark.set(state.mode() == Mode.ENFORCE);
             }
+            if (hasFollowed && !closed) {
+                mark.setInDoubt(state.since() > 0);
+            }
             return Optional.of(view.position().revision());
         }
     }
@@ -118,7 +121,7 @@ final class AgreedRights implements AutoCloseable {
     }
 
     private boolean arePresumedEnforced() {
-        return !hasFollowed && mark.isSet() && !areCurrent();
+        return !hasFollowed && (mark.isSet() || mark.isInDoubt()) && !areCurrent();
     }
 
     private Optional<Known> known() {
@@ -223,7 +226,10 @@ final class AgreedRights implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (!closed && hasFollowed && refresh().isPresent()) {
+            mark.setInDoubt(false);
+        }
         closed = true;
     }
 }

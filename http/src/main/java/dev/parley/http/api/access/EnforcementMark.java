@@ -12,6 +12,17 @@ public interface EnforcementMark {
     /** Returns when the next start of the node will find it so, or when that has failed; the next call tries again. */
     void set(boolean enforced);
 
+    /** Whether the previous run was killed while enforcement could have begun, so that {@link #isSet} may be out of date. */
+    default boolean isInDoubt() {
+        return false;
+    }
+
+    /**
+     * The mark is written after the decision is applied, and a node may be killed in between. The doubt is therefore written ahead, as soon
+     * as the cluster has users, and is removed when the node stops in good order.
+     */
+    default void setInDoubt(boolean inDoubt) {}
+
     /** For a server that does not outlive its state. */
     static EnforcementMark inMemory() {
         AtomicBoolean mark = new AtomicBoolean();

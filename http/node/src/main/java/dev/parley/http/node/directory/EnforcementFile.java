@@ -8,43 +8,67 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The mark as a file that is there while rights are enforced. */
+/** The mark as a file that exists while rights are enforced, and a second file that exists while the first may be out of date. */
 final class EnforcementFile implements EnforcementMark {
     private static final Logger LOG = LoggerFactory.getLogger(EnforcementFile.class);
 
-    private final Path file;
-    private volatile boolean isSet;
-    private boolean isOnDisk;
+    private final Flag enforced;
+    private final Flag inDoubt;
 
     EnforcementFile(Path file) {
-        this.file = file;
-        this.isOnDisk = Files.exists(file);
-        this.isSet = isOnDisk;
+        this.enforced = new Flag(file);
+        this.inDoubt = new Flag(file.resolveSibling(file.getFileName() + "-in-doubt"));
     }
 
     @Override
     public boolean isSet() {
-        return isSet;
+        return enforced.value;
     }
 
     @Override
-    public synchronized void set(boolean enforced) {
-        isSet = enforced;
-        if (isOnDisk == enforced) {
-            return;
+    public synchronized void set(boolean value) {
+        enforced.set(value);
+    }
+
+    @Override
+    public boolean isInDoubt() {
+        return inDoubt.value;
+    }
+
+    @Override
+    public synchronized void setInDoubt(boolean value) {
+        inDoubt.set(value || enforced.value != enforced.isOnDisk);
+    }
+
+    private static final class Flag {
+        private final Path file;
+        private volatile boolean value;
+        private boolean isOnDisk;
+
+        Flag(Path file) {
+            this.file = file;
+            this.isOnDisk = Files.exists(file);
+            this.value = isOnDisk;
         }
-        try {
-            if (enforced) {
-                NodeIdentity.replace(file, ""); // empty, so that a full disk takes it
-            } else {
-                Files.deleteIfExists(file);
+
+        void set(boolean wanted) {
+            value = wanted;
+            if (isOnDisk == wanted) {
+                return;
             }
-            isOnDisk = enforced;
-        } catch (IOException | UncheckedIOException failure) {
-            LOG.atWarn()
-                    .addKeyValue("file", file)
-                    .setCause(failure)
-                    .log("The node could not write down for its next start whether rights are enforced.");
+            try {
+                if (wanted) {
+                    NodeIdentity.replace(file, ""); // empty, so that a full disk takes it
+                } else {
+                    Files.deleteIfExists(file);
+                }
+                isOnDisk = wanted;
+            } catch (IOException | UncheckedIOException failure) {
+                LOG.atWarn()
+                        .addKeyValue("file", file)
+                        .setCause(failure)
+                        .log("The node could not write down for its next start whether rights are enforced.");
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.http.node.directory;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.DiskShortage;
+import dev.parley.store.storage.StateView;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.MaintenanceLock;
 import dev.parley.store.table.TableStore;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The files of the node's tables, from when they are open on. Asks for a flush rather than waiting for its time. */
@@ -35,6 +37,15 @@ public final class StoreFiles implements Checkpoints {
 
     public void open(TableStore store) {
         tables.complete(store);
+    }
+
+    /** Runs on the thread that opens the tables, before the node joins the cluster. */
+    public void whenOpen(Consumer<StateView> reader) {
+        var unused = tables.thenAccept(store -> {
+            try (StateView view = store.view()) {
+                reader.accept(view);
+            }
+        });
     }
 
     /** Empty while the disk has enough space, or the tables are not open yet. */
