@@ -10,10 +10,12 @@ import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.doctor.ClusterCheck;
 import dev.parley.http.cli.doctor.ConfigCheck;
 import dev.parley.http.cli.doctor.Diagnosis;
+import dev.parley.http.cli.doctor.RoleOverlapCheck;
 import dev.parley.http.cli.output.Colors;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -73,8 +75,10 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
 
     private List<Diagnosis> ofCluster() {
         JsonNode status = get("/v1/status").json();
-        return ClusterCheck.of(
-                answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access"));
+        List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
+                answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
+        findings.addAll(RoleOverlapCheck.of(answer("/v1/access/roles?consistency=stale")));
+        return findings;
     }
 
     /** A problem is an answer here, too. */

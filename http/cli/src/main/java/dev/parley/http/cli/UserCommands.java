@@ -1,11 +1,9 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.config.ProfileOption;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
@@ -19,12 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /** {@code parley role}, {@code user}, {@code token}, {@code app} and {@code admin}: those who have rights, and how they prove who they are. */
 final class UserCommands {
@@ -74,7 +73,7 @@ final class UserCommands {
 
     static CommandLine app(Terminal terminal) {
         return AccessCommands.group("app", "Gives an application what it needs.")
-                .addSubcommand("new", new NewApp(terminal));
+                .addSubcommand("new", new NewAppCommand(terminal));
     }
 
     @Command(name = "put", aliases = "set", description = "Makes a role, or gives it other permissions.")
@@ -182,12 +181,23 @@ final class UserCommands {
         @Option(names = "--out", paramLabel = "<file>", required = true, description = "A new file.")
         Path out = Path.of("");
 
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
         NewToken(Terminal terminal) {
             super(terminal);
         }
 
         @Override
         public void run() {
+            // An unset variable in a script must not yield the caller's own token, or one that never expires.
+            ParseResult given = spec.commandLine().getParseResult();
+            if (given.hasMatchedPositional(0) && user.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "<user> is empty; leave it out to get a token of your own");
+            }
+            if (given.hasMatchedOption("--ttl") && ttl.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "--ttl is empty; leave it out for a token that never expires");
+            }
             NodeAnswer answer = makeToken(user, ttl, out);
             tell("id", answer.json().path("id").asText(), "token in " + out);
         }
@@ -217,62 +227,6 @@ final class UserCommands {
             Map<String, String> headers = new java.util.HashMap<>(JSON);
             headers.putAll(proof);
             return headers;
-        }
-    }
-
-    @Command(
-            name = "new",
-            description =
-                    "Makes a user that may use everything whose name is that of the application, or begins with it and"
-                            + " a slash or a dash. With --profile, the user is named <name>.<profile> and can only read the configuration and the secrets of those layers.")
-    static final class NewApp extends AccessCommands.Asking {
-        private static final List<String> KINDS =
-                List.of("key", "config", "lock", "process", "ledger", "channel", "group", "chat");
-
-        @Parameters(paramLabel = "<name>")
-        String name = "";
-
-        @Option(names = "--out", paramLabel = "<file>", required = true, description = "Gets the token; a new file.")
-        Path out = Path.of("");
-
-        @Mixin
-        ProfileOption profiles = new ProfileOption();
-
-        NewApp(Terminal terminal) {
-            super(terminal);
-        }
-
-        @Override
-        public void run() {
-            AccessFile.requireNew(out);
-            List<String> active = profiles.profiles();
-            // Each environment has a user of its own, so that the token of one never gains the permissions of another.
-            String user = active.isEmpty() ? name : name + "." + String.join(".", active);
-            putRole("app-" + user, active.isEmpty() ? everything() : layers(active));
-            putUser(user, List.of("app-" + user));
-            makeToken(user, "", out);
-            tell("user", user, "user " + user + ", token in " + out);
-        }
-
-        private List<String> everything() {
-            return KINDS.stream()
-                    .flatMap(kind -> List.of("read", "write").stream()
-                            .flatMap(verb -> List.of(name, name + "/*", name + "-*").stream()
-                                    .map(names -> verb + " " + kind + " " + names)))
-                    .toList();
-        }
-
-        /** Spring Boot also asks for the profile {@code default}, whichever profiles are active. */
-        private List<String> layers(List<String> active) {
-            if (!LayerNames.isApplication(name) || !active.stream().allMatch(LayerNames::isProfile)) {
-                throw new CommandFailure(
-                        ExitCode.USAGE, "the names of an application and its profiles must be " + LayerNames.RULE);
-            }
-            List<String> readable = Stream.concat(active.stream(), Stream.of(LayerNames.DEFAULT))
-                    .toList();
-            return LayerNames.prefixes(List.of(name), readable).stream()
-                    .flatMap(layer -> Stream.of("read config " + layer + "*", "read secret " + layer + "*"))
-                    .toList();
         }
     }
 

@@ -1,0 +1,110 @@
+package dev.parley.http.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.access.ApplicationRole;
+import dev.parley.http.cli.client.AccessFile;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.config.ProfileOption;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley app new}: a role, a user and a token for an application. */
+@Command(
+        name = "new",
+        description = "Creates a user that may use the keys and the configuration below <name>/, and the locks, processes and"
+                + " other resources that are named <name> or <name>-<anything>. With --profile, the user is named"
+                + " <name>.<profile> and can only read the configuration and the secrets of those layers.")
+final class NewAppCommand extends AccessCommands.Asking {
+    @Parameters(paramLabel = "<name>")
+    String name = "";
+
+    @Option(names = "--out", paramLabel = "<file>", required = true, description = "Gets the token; a new file.")
+    Path out = Path.of("");
+
+    @Mixin
+    ProfileOption profiles = new ProfileOption();
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    NewAppCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        AccessFile.requireNew(out);
+        ApplicationRole role = wantedRole();
+        List<ApplicationRole> existing = ApplicationRole.allIn(readIfAllowed("/v1/access/roles"));
+        requireNameFree(role, existing);
+        for (ApplicationRole other : existing) {
+            role = role.without(other);
+            if (other.reaches(role)) {
+                putRole(other.name(), other.without(role).permissionTexts());
+                terminal.err().println("the role " + other.name() + " no longer covers the names of " + name);
+            }
+        }
+        putRole(role.name(), role.permissionTexts());
+        putUser(role.user(), List.of(role.name()));
+        makeToken(role.user(), "", out);
+        tell("user", role.user(), "user " + role.user() + ", token in " + out);
+    }
+
+    private ApplicationRole wantedRole() {
+        List<String> active = profiles.profiles();
+        boolean onlyReads = spec.commandLine().getParseResult().hasMatchedOption("--profile");
+        if (!LayerNames.isApplication(name)
+                || onlyReads && (active.isEmpty() || !active.stream().allMatch(LayerNames::isProfile))) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "the names of an application and its profiles must be " + LayerNames.RULE);
+        }
+        if (!onlyReads && name.equals(LayerNames.SHARED)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "every application inherits the configuration below " + name + "/; choose another name");
+        }
+        return onlyReads ? ApplicationRole.reader(name, active) : ApplicationRole.writer(name);
+    }
+
+    /** Replacing somebody else's role or user would give their tokens this application's permissions. */
+    private void requireNameFree(ApplicationRole role, List<ApplicationRole> existing) {
+        for (ApplicationRole other : existing) {
+            if (other.name().equals(role.name())
+                    && other.application().filter(owner -> !owner.equals(name)).isPresent()) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "the role " + role.name() + " belongs to the application "
+                                + other.application().orElseThrow() + "; choose another name");
+            }
+        }
+        JsonNode roles = readIfAllowed("/v1/access/users/" + Endpoint.encode(role.user()))
+                .path("roles");
+        if (!roles.isEmpty() && roles.valueStream().map(JsonNode::asText).noneMatch(role.name()::equals)) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the user " + role.user() + " exists and has other roles; choose another name, or remove the user");
+        }
+    }
+
+    /** An administrator may be allowed to create users without being allowed to see them. */
+    private JsonNode readIfAllowed(String path) {
+        try {
+            return get(path).json();
+        } catch (CommandFailure refused) {
+            if (refused.status() != 403 && refused.status() != 404) {
+                throw refused;
+            }
+            return refused.problem();
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.parley.http.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Permission;
+import dev.parley.store.access.PermissionText;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A role that {@code parley app new} creates. Does no I/O.
+ *
+ * <p>Keys and configuration are separated by a slash, which no application has in its name. The names of locks, processes and the other
+ * kinds are separated by a dash, so {@code orders-*} includes the names of an application {@code orders-api}. Such names belong to the
+ * application with the longer name, and are cut out of the other one's role.
+ */
+public record ApplicationRole(String name, List<Permission> permissions) {
+    private static final String PREFIX = "app-";
+    private static final List<AccessKind> KINDS_WITH_PATHS = List.of(AccessKind.KEY, AccessKind.CONFIG);
+    private static final List<AccessKind> KINDS_WITH_NAMES = List.of(
+            AccessKind.LOCK,
+            AccessKind.PROCESS,
+            AccessKind.LEDGER,
+            AccessKind.CHANNEL,
+            AccessKind.GROUP,
+            AccessKind.CHAT);
+
+    /** Reads and writes everything that is named after the application. */
+    public static ApplicationRole writer(String application) {
+        List<Permission> permissions = new ArrayList<>();
+        for (AccessKind kind : Stream.concat(KINDS_WITH_PATHS.stream(), KINDS_WITH_NAMES.stream())
+                .toList()) {
+            for (Verb verb : List.of(Verb.READ, Verb.WRITE)) {
+                permissions.add(new Permission(verb, kind, KeyRange.single(Key.of(application))));
+                permissions.add(new Permission(verb, kind, prefix(application + "/")));
+                if (KINDS_WITH_NAMES.contains(kind)) {
+                    permissions.add(new Permission(verb, kind, prefix(application + "-")));
+                }
+            }
+        }
+        return new ApplicationRole(PREFIX + application, permissions);
+    }
+
+    /**
+     * Reads the configuration and the secrets of one environment. Each environment has a role of its own, so that the token of one never
+     * gains the permissions of another. Spring Boot also asks for the profile {@code default}, whichever profiles are active.
+     */
+    public static ApplicationRole reader(String application, List<String> profiles) {
+        List<String> readable =
+                Stream.concat(profiles.stream(), Stream.of(LayerNames.DEFAULT)).toList();
+        List<Permission> permissions = LayerNames.prefixes(List.of(application), readable).stream()
+                .flatMap(layer -> Stream.of(AccessKind.CONFIG, AccessKind.SECRET)
+                        .map(kind -> new Permission(Verb.READ, kind, prefix(layer))))
+                .toList();
+        return new ApplicationRole(PREFIX + application + "." + String.join(".", profiles), permissions);
+    }
+
+    /** @param listing the response to {@code GET /v1/access/roles}; a problem lists none */
+    public static List<ApplicationRole> allIn(JsonNode listing) {
+        return listing.path("roles")
+                .valueStream()
+                .filter(role -> role.path("name").asText().startsWith(PREFIX))
+                .map(role -> new ApplicationRole(
+                        role.path("name").asText(),
+                        role.path("permissions")
+                                .valueStream()
+                                .flatMap(text -> PermissionText.parse(text.asText()).stream())
+                                .toList()))
+                .toList();
+    }
+
+    public String user() {
+        return name.substring(PREFIX.length());
+    }
+
+    public List<String> permissionTexts() {
+        return permissions.stream().map(Permission::toString).toList();
+    }
+
+    /** Empty if the role was not created by {@code parley app new}, or was changed beyond recognition. */
+    public Optional<String> application() {
+        if (permissions.contains(new Permission(Verb.WRITE, AccessKind.KEY, prefix(user() + "/")))) {
+            return Optional.of(user());
+        }
+        for (int dot = user().indexOf('.'); dot > 0; dot = user().indexOf('.', dot + 1)) {
+            String application = user().substring(0, dot);
+            KeyRange base = prefix(LayerNames.prefix(application, LayerNames.BASE));
+            if (permissions.contains(new Permission(Verb.READ, AccessKind.SECRET, base))) {
+                return Optional.of(application);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the other role is of an application whose names this role covers only because they begin like its own. */
+    public boolean reaches(ApplicationRole other) {
+        return !without(other).equals(this);
+    }
+
+    /** This role without the names of the other role's application, if that is named like this one with a dash and more. */
+    public ApplicationRole without(ApplicationRole other) {
+        Optional<String> neighbour = other.application()
+                .filter(longer -> application()
+                        .filter(own -> longer.startsWith(own + "-"))
+                        .isPresent());
+        if (neighbour.isEmpty()) {
+            return this;
+        }
+        // One range has the name itself and all that continue it with a dash, a dot or a slash.
+        Bytes start = Bytes.utf8(neighbour.get());
+        Bytes end = prefix(neighbour.get() + "/").end().orElseThrow();
+        KeyRange dashed = prefix(application().orElseThrow() + "-");
+        List<Permission> kept = new ArrayList<>();
+        for (Permission permission : permissions) {
+            KeyRange range = permission.range();
+            // Earlier cuts leave ranges. One name or a prefix other than the dash was granted on purpose, and stays.
+            boolean isFromDash = range.equals(dashed)
+                    || dashed.contains(range)
+                            && range.onlyKey().isEmpty()
+                            && !range.equals(KeyRange.prefix(range.start()));
+            if (isFromDash && range.overlaps(new KeyRange(start, Optional.of(end)))) {
+                Stream.of(new KeyRange(range.start(), Optional.of(start)), new KeyRange(end, range.end()))
+                        .filter(part -> !part.isEmpty())
+                        .forEach(part -> kept.add(new Permission(permission.verb(), permission.kind(), part)));
+            } else {
+                kept.add(permission);
+            }
+        }
+        return new ApplicationRole(name, kept);
+    }
+
+    private static KeyRange prefix(String text) {
+        return KeyRange.prefix(Bytes.utf8(text));
+    }
+}
