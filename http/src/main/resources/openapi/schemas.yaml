@@ -268,7 +268,7 @@ schemas:
   User: {name: text, roles: [text], has_password: boolean, revision: integer}
   RoleWish: {permissions: [text]}
   RoleList: {roles: [Role], revision: integer}
-  UserWish: {roles: [text], (password): text}
+  UserWish: {(roles): [text], (password): text}
   UserList: {users: [User], revision: integer}
   TokenWish: {(user): text, (ttl): duration}
   NewToken: {id: text, user: text, token: text, expires_at: time or null, revision: integer}

@@ -7,6 +7,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Mode;
+import dev.parley.store.view.Ownership;
 import java.util.Optional;
 
 /** The user who registered a process: as whom it acts, with the rights that this user has at the moment. Any thread. */
@@ -66,6 +67,7 @@ final class ProcessUser {
         }
         return Access.user(view, user, view.position().revision()).isPresent()
                 ? "the process acts as the user " + user + ", who lacks the right: " + missing
-                : "the process acts as the user " + user + ", who was deleted; register it again to have it act as you";
+                : "the process acts as the user " + Ownership.nameOf(user)
+                        + ", who was deleted; register it again to have it act as you";
     }
 }

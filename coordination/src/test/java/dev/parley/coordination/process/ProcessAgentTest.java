@@ -204,6 +204,8 @@ final class ProcessAgentTest {
         assertEquals("the process acts as the user bob, who lacks the right: write key k", refusal(effects));
         submitBy("ann", new AccessCommand.DeleteUser("bob"));
         assertTrue(refusal(effects).startsWith("the process acts as the user bob, who was deleted"));
+        submitBy("ann", new AccessCommand.PutUser("bob", List.of("worker"), ""));
+        assertTrue(refusal(effects).startsWith("the process acts as the user bob, who was deleted"), "another bob");
         submitBy("ann", REGISTER);
         assertInstanceOf(Effect.Done.class, write(effects));
     }

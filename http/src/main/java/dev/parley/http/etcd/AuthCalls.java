@@ -148,13 +148,15 @@ final class AuthCalls {
     }
 
     private HeaderResponse addUser(AuthUserAddRequest request, CallScope scope) {
-        AuthEntries.requireName(request.getName());
+        AuthEntries.requireUserName(request.getName());
         try (StateView view = store.open(false, scope)) {
             if (Access.user(view, request.getName(), view.position().revision()).isPresent()) {
                 throw AuthEntries.refused("user name already exists");
             }
         }
-        boolean without = request.getOptions().getNoPassword();
+        boolean without = request.getOptions().getNoPassword()
+                || request.getPassword().isEmpty()
+                        && request.getHashedPassword().isEmpty();
         String hash = without ? "" : hash(request.getPassword(), request.getHashedPassword());
         return entries.submit(new AccessCommand.PutUser(request.getName(), List.of(), hash), scope);
     }
@@ -199,7 +201,7 @@ final class AuthCalls {
     }
 
     private HeaderResponse deleteUser(AuthUserPasswordRequest request, CallScope scope) {
-        AuthEntries.requireName(request.getName());
+        AuthEntries.requireUserName(request.getName());
         return entries.submit(new AccessCommand.DeleteUser(request.getName()), scope);
     }
 

@@ -6,6 +6,7 @@ import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.http.etcd.message.ResponseHeader;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
+import dev.parley.store.access.UserName;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
@@ -38,7 +39,7 @@ record AuthEntries(StateAccess store, Headers headers) {
     static <Q extends Message> CallNeeds<Q> toManage(Function<Q, String> nameOf) {
         return CallNeeds.toChange(request -> {
             String name = nameOf.apply(request);
-            KeyRange names = Bounds.isName(name) ? KeyRange.single(Key.of(name)) : KeyRange.ALL;
+            KeyRange names = UserName.isValid(name) ? KeyRange.single(Key.of(name)) : KeyRange.ALL;
             return List.of(Need.of(Verb.MANAGE, AccessKind.ACCESS, names));
         });
     }
@@ -47,10 +48,16 @@ record AuthEntries(StateAccess store, Headers headers) {
         return EtcdFailure.etcd(Code.FAILED_PRECONDITION, text);
     }
 
-    static void requireName(String name) {
+    static void requireUserName(String name) {
         if (name.isEmpty()) {
             throw EtcdFailure.invalid("user name is empty");
         }
+        if (!UserName.isValid(name)) {
+            throw EtcdFailure.of(Code.INVALID_ARGUMENT, "a user's name must be " + UserName.RULE);
+        }
+    }
+
+    static void requireName(String name) {
         if (!Bounds.isName(name)) {
             throw EtcdFailure.of(Code.INVALID_ARGUMENT, "a name has letters, digits, dots, dashes and underscores");
         }

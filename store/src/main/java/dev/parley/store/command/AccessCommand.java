@@ -2,6 +2,7 @@ package dev.parley.store.command;
 
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permissions;
+import dev.parley.store.access.UserName;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
@@ -20,6 +21,11 @@ public sealed interface AccessCommand extends Command.Conditional {
     @Override
     default List<KeyRange> writes(Found found) {
         return List.of();
+    }
+
+    /** Nodes below level 8 cannot decode a user's name that is not an ordinary name. */
+    private static int levelOfUser(String name) {
+        return Bounds.isName(name) ? SINCE_LEVEL : EntryCodec.LEVEL_OF_USER_IDENTITIES;
     }
 
     /** Makes a role, or changes it. */
@@ -52,6 +58,7 @@ public sealed interface AccessCommand extends Command.Conditional {
     /**
      * Makes a user, or changes it.
      *
+     * @param roles {@link #SAME_ROLES} for those that the user has
      * @param passwordHash by bcrypt; empty for a user without a password; {@link #SAME_PASSWORD} for the one that the user has
      */
     @StoredAs(122)
@@ -59,11 +66,25 @@ public sealed interface AccessCommand extends Command.Conditional {
         /** No hash looks like this. */
         public static final String SAME_PASSWORD = "same";
 
+        /** No role has this name. */
+        public static final List<String> SAME_ROLES = List.of("@same");
+
         public PutUser {
-            Bounds.name(name);
+            UserName.check(name);
             roles = Bounds.list("roles", roles, Limits.LABELS_MAX);
-            roles.forEach(Bounds::name);
+            if (!roles.equals(SAME_ROLES)) {
+                roles.forEach(Bounds::name);
+            }
             Bounds.text("password", passwordHash);
+        }
+
+        public boolean keepsRoles() {
+            return roles.equals(SAME_ROLES);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return keepsRoles() ? EntryCodec.LEVEL_OF_USER_IDENTITIES : levelOfUser(name);
         }
     }
 
@@ -71,7 +92,12 @@ public sealed interface AccessCommand extends Command.Conditional {
     @StoredAs(123)
     record DeleteUser(String name) implements AccessCommand {
         public DeleteUser {
-            Bounds.name(name);
+            UserName.check(name);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return levelOfUser(name);
         }
 
         @Override
@@ -90,9 +116,14 @@ public sealed interface AccessCommand extends Command.Conditional {
     record PutToken(String id, String user, Bytes hash, long expiresAtMillis) implements AccessCommand {
         public PutToken {
             Bounds.name(id);
-            Bounds.name(user);
+            UserName.check(user);
             Bounds.size("hash", hash, Limits.FINGERPRINT_BYTES_MAX);
             Bounds.notNegative("expires", expiresAtMillis);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return levelOfUser(user);
         }
     }
 

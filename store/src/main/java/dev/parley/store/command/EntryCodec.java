@@ -33,13 +33,16 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 7;
+    public static final int FORMAT_LEVEL = 8;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
      * {@code config_changed}, and the pause after a stage that no client read.
      */
     public static final int LEVEL_OF_APP_CONFIG = 7;
+
+    /** The level at which a deleted user's name stops owning anything, and user names may be e-mail addresses. */
+    public static final int LEVEL_OF_USER_IDENTITIES = 8;
 
     public static final int LOWEST_LEVEL = 1;
 

@@ -146,8 +146,8 @@ public final class SystemKeys {
     private static final Bytes ROLLOUT_READER = Bytes.utf8("rollout-reader/");
     private static final Bytes QUOTA = Bytes.utf8("quota/");
     private static final Bytes ACCESS_COUNTS = Bytes.utf8("access/");
-    private static final Bytes LEASE_OWNERS = Bytes.utf8("lease-owner/");
-    private static final Bytes OWNERS = Bytes.utf8("owner/");
+    public static final Bytes LEASE_OWNERS = Bytes.utf8("lease-owner/");
+    public static final Bytes OWNERS = Bytes.utf8("owner/");
     private static final Bytes HANDED_OVER = Bytes.utf8("handed-over/");
     private static final Bytes LEDGER = Bytes.utf8("ledger/");
     private static final Bytes LEDGER_KEY = Bytes.utf8("ledger-key/");

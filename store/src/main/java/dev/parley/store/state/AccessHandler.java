@@ -18,6 +18,7 @@ import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import dev.parley.store.view.Access.Mode;
 import dev.parley.store.view.CommandNeeds;
+import dev.parley.store.view.Ownership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,15 +92,7 @@ final class AccessHandler {
                         .or(() -> handingOn(run, submission, put.permissions().all()))
                         .orElseGet(
                                 () -> put(run, submission, Family.ROLE, put.name(), Access.encode(put), precondition));
-            case AccessCommand.PutUser put ->
-                refusalOf(run, submission, put)
-                        .orElseGet(() -> put(
-                                run,
-                                submission,
-                                Family.USER,
-                                put.name(),
-                                Access.encode(withPassword(run, put)),
-                                precondition));
+            case AccessCommand.PutUser put -> putUser(run, submission, completed(run, put), precondition);
             case AccessCommand.PutToken put ->
                 refusalOf(run, submission, put)
                         .orElseGet(
@@ -143,14 +136,20 @@ final class AccessHandler {
                 .or(() -> put.roles().contains(Access.ROOT) ? Optional.empty() : keepsAdministrator(run, put.name()));
     }
 
-    private static AccessCommand.PutUser withPassword(BatchContext run, AccessCommand.PutUser put) {
-        if (!put.passwordHash().equals(AccessCommand.PutUser.SAME_PASSWORD)) {
-            return put;
-        }
-        String hash = Access.user(run.map(), put.name(), run.revision())
-                .map(Access.User::passwordHash)
-                .orElse("");
-        return new AccessCommand.PutUser(put.name(), put.roles(), hash);
+    private static Outcome putUser(
+            BatchContext run, Submission submission, AccessCommand.PutUser put, Precondition precondition) {
+        return refusalOf(run, submission, put)
+                .orElseGet(() -> put(run, submission, Family.USER, put.name(), Access.encode(put), precondition));
+    }
+
+    /** Fills in the roles and the password that the command leaves as they are. */
+    private static AccessCommand.PutUser completed(BatchContext run, AccessCommand.PutUser put) {
+        Optional<Access.User> stored = Access.user(run.map(), put.name(), run.revision());
+        boolean keepsPassword = put.passwordHash().equals(AccessCommand.PutUser.SAME_PASSWORD);
+        return new AccessCommand.PutUser(
+                put.name(),
+                put.keepsRoles() ? stored.map(Access.User::roles).orElse(List.of()) : put.roles(),
+                keepsPassword ? stored.map(Access.User::passwordHash).orElse("") : put.passwordHash());
     }
 
     /** Whoever makes a token for a user can do what that user may. */
@@ -255,6 +254,9 @@ final class AccessHandler {
             }
         }
         commit(run, submission, run.access().mode(), changes);
+        if (family == Family.USER && Ownership.isByIdentity(run.map())) {
+            Ownership.retire(run.map(), run.unkept(), name::equals);
+        }
         return new Outcome.Acknowledged();
     }
 

@@ -75,7 +75,7 @@ final class AccessLedger {
                                 .map(Permission::toString)
                                 .collect(Collectors.joining(", "));
             case AccessCommand.PutUser put ->
-                "roles: " + String.join(", ", put.roles())
+                (put.keepsRoles() ? "same roles" : "roles: " + String.join(", ", put.roles()))
                         + (put.passwordHash().equals(AccessCommand.PutUser.SAME_PASSWORD)
                                 ? ""
                                 : put.passwordHash().isEmpty() ? "; no password" : "; new password");

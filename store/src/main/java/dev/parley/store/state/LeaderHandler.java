@@ -12,6 +12,7 @@ import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.LogSize;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Members.Member;
+import dev.parley.store.view.Ownership;
 import dev.parley.store.view.RememberedAnswers;
 import dev.parley.store.view.RevisionAges;
 import java.util.List;
@@ -73,7 +74,11 @@ final class LeaderHandler {
         if (members.isEmpty() || !everyoneReadsIt) {
             return new Outcome.Superseded("not every member reads format level " + raise.level());
         }
+        boolean ownedByName = !Ownership.isByIdentity(run.map());
         run.raiseFormatLevel(raise.level());
+        if (ownedByName && Ownership.isByIdentity(run.map())) {
+            Ownership.retireUnknown(run.map(), run.unkept(), run.revision());
+        }
         return new Outcome.Acknowledged();
     }
 }

@@ -14,6 +14,7 @@ import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
@@ -419,5 +420,34 @@ final class AccessHandlerTest {
         return Access.user(script.map, user, script.revision())
                 .map(Access.User::passwordHash)
                 .orElseThrow();
+    }
+
+    @Test
+    void usersThatWereDeletedBeforeAnUpgradeLoseTheirLeasesWithIt() {
+        useLevel(EntryCodec.LEVEL_OF_USER_IDENTITIES - 1);
+        long epoch = script.leadUpgraded();
+        enforce();
+        long ofDeleted = lease("orders");
+        long ofAnn = lease("ann");
+        long ofOperator = lease(Submission.OPERATOR);
+        as("ann", new AccessCommand.DeleteUser("orders"));
+        assertTrue(Access.ownsLease(script.map, "orders", ofDeleted), "older nodes would compute another state");
+
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_USER_IDENTITIES));
+        user("ann", "orders", "app-orders");
+        assertEquals(new Outcome.Denied("manage key *"), as("orders", new LeaseCommand.RevokeLease(ofDeleted)));
+        assertTrue(Access.ownsLease(script.map, "ann", ofAnn));
+        assertTrue(Access.ownsLease(script.map, Submission.OPERATOR, ofOperator));
+    }
+
+    @Test
+    void whatOlderNodesCannotDecodeWaitsForTheUpgrade() {
+        assertEquals(4, new AccessCommand.PutUser("ann", List.of(), "").sinceLevel());
+        Stream.of(
+                        new AccessCommand.PutUser("ann", AccessCommand.PutUser.SAME_ROLES, ""),
+                        new AccessCommand.PutUser("ann@example.org", List.of(), ""),
+                        new AccessCommand.DeleteUser("ann@example.org"),
+                        new AccessCommand.PutToken("t", "ann@example.org", Bytes.EMPTY, 0))
+                .forEach(command -> assertEquals(8, command.sinceLevel(), command::toString));
     }
 }

@@ -2,6 +2,7 @@ package dev.parley.coordination.gossip.group;
 
 import dev.parley.coordination.gossip.group.GroupEntry.Name;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.view.Ownership;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -102,8 +103,7 @@ final class GroupState {
         Own before = own.get(name);
         boolean counted = endNanos.isEmpty();
         if (before != null && !before.entry().left() && before.entry().term() == highestTerm(name)) {
-            String owner =
-                    before.entry().user().isEmpty() ? user : before.entry().user();
+            String owner = ownerAfterJoin(before.entry().user(), user);
             boolean same =
                     before.entry().data().equals(data) && before.entry().user().equals(owner);
             GroupEntry entry = new GroupEntry(
@@ -113,11 +113,15 @@ final class GroupState {
         }
         Optional<GroupMember> there = find(group, member);
         long joinedAt = there.map(GroupMember::joinedAtMillis).orElse(nowMillis);
-        String owner =
-                there.map(GroupMember::user).filter(known -> !known.isEmpty()).orElse(user);
+        String owner = ownerAfterJoin(there.map(GroupMember::user).orElse(""), user);
         GroupEntry entry = new GroupEntry(name, data, joinedAt, highestTerm(name) + 1, false, owner);
         keep(new Own(entry, counted ? 1 : 0, endNanos));
         return changed(List.of(entry), List.of(), Set.of(name));
+    }
+
+    /** A member keeps its owner. An owner that is only a name is replaced by that user's identity. */
+    private static String ownerAfterJoin(String owner, String user) {
+        return owner.isEmpty() || Ownership.isSame(owner, user) ? user : owner;
     }
 
     /** Undoes one join of the Java API; a member leaves with its last one. */

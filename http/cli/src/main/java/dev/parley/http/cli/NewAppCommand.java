@@ -21,9 +21,10 @@ import picocli.CommandLine.Spec;
 /** {@code parley app new}: a role, a user and a token for an application. */
 @Command(
         name = "new",
-        description = "Creates a user that may use the keys and the configuration below <name>/, and the locks, processes and"
-                + " other resources that are named <name> or <name>-<anything>. With --profile, the user is named"
-                + " <name>.<profile> and can only read the configuration and the secrets of those layers.")
+        description =
+                "Creates a user that may use the keys and the configuration below <name>/, and the locks, processes and"
+                        + " other resources that are named <name> or <name>-<anything>. With --profile, the user is named"
+                        + " <name>.<profile> and can only read the configuration and the secrets of those layers.")
 final class NewAppCommand extends AccessCommands.Asking {
     @Parameters(paramLabel = "<name>")
     String name = "";

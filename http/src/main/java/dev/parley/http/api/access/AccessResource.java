@@ -48,7 +48,9 @@ public final class AccessResource implements Resource {
 
     private static final RouteRights LIST_RIGHTS = RouteRights.of(
             (request, none) -> List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, KeyRange.ALL)));
-    private static final RouteRights ENTRY_RIGHTS = RouteRights.of((request, name) ->
+    private static final RouteRights USER_RIGHTS = RouteRights.of((request, name) ->
+            List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, UserFields.nameInPath(name))));
+    private static final RouteRights ROLE_RIGHTS = RouteRights.of((request, name) ->
             List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, ResourceNames.ofPath(name))));
 
     private final AccessControl access;
@@ -72,14 +74,14 @@ public final class AccessResource implements Resource {
                         .on("GET", (request, rest) -> list(request, Family.USER)),
                 Route.replicated("/v1/access/roles", LIST_RIGHTS, AuditClass.ACCESS)
                         .on("GET", (request, rest) -> list(request, Family.ROLE)),
-                Route.conditional("/v1/access/users/<name>", ENTRY_RIGHTS, AuditClass.ACCESS)
+                Route.conditional("/v1/access/users/<name>", USER_RIGHTS, AuditClass.ACCESS)
                         .on("GET", (request, rest) -> get(request, Family.USER, rest))
                         .on("PUT", this::putUser)
                         .on(
                                 "DELETE",
                                 (request, rest) ->
-                                        delete(request, new AccessCommand.DeleteUser(ResourceNames.ofPath(rest)))),
-                Route.conditional("/v1/access/roles/<name>", ENTRY_RIGHTS, AuditClass.ACCESS)
+                                        delete(request, new AccessCommand.DeleteUser(UserFields.nameInPath(rest)))),
+                Route.conditional("/v1/access/roles/<name>", ROLE_RIGHTS, AuditClass.ACCESS)
                         .on("GET", (request, rest) -> get(request, Family.ROLE, rest))
                         .on("PUT", this::putRole)
                         .on(
@@ -209,7 +211,7 @@ public final class AccessResource implements Resource {
     }
 
     private Answer get(ApiRequest request, Family family, String rest) {
-        String name = ResourceNames.ofPath(rest);
+        String name = family == Family.USER ? UserFields.nameInPath(rest) : ResourceNames.ofPath(rest);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Access.Entry entry = Access.find(read.view(), family, name, read.revision())
                     .orElseThrow(() -> read.mark(AccessAnswers.unknown(family.text(), name)));
@@ -220,11 +222,10 @@ public final class AccessResource implements Resource {
     }
 
     private Answer putUser(ApiRequest request, String rest) {
-        String name = ResourceNames.ofPath(rest);
+        String name = UserFields.nameInPath(rest);
         return write(request, body -> {
             body.only(List.of("roles", "password"));
-            List<String> roles = body.texts("roles", Limits.LABELS_MAX);
-            roles.forEach(role -> ResourceNames.requireNameField("/roles", role));
+            List<String> roles = UserFields.roles(body);
             String hash = body.text("password").map(access::hash).orElse(AccessCommand.PutUser.SAME_PASSWORD);
             return new AccessCommand.PutUser(name, roles, hash);
         });

@@ -43,8 +43,11 @@ final class Passwords {
         this.nobodys = nobodys;
     }
 
-    /** @throws Problem when it is longer than bcrypt looks at */
+    /** @throws Problem when it is empty, or longer than bcrypt looks at */
     String hash(String password) {
+        if (isEmpty(password)) {
+            throw Problem.field("/password", "A password must not be empty.");
+        }
         if (password.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
             throw Problem.field("/password", "A password must have at most " + BYTES_MAX + " bytes.");
         }
@@ -53,13 +56,18 @@ final class Passwords {
         return OpenBSDBCrypt.generate(password.toCharArray(), salt, COST);
     }
 
+    /** bcrypt repeats a password with a zero byte after it, so any number of zero bytes hashes like none. */
+    private static boolean isEmpty(String password) {
+        return password.chars().allMatch(character -> character == 0);
+    }
+
     /**
-     * Whether this is the password. Takes its time.
+     * Whether this is the password. Takes its time. An empty password never is, although earlier releases stored hashes of it.
      *
      * @param hash of the user; empty for one that has none
      */
     boolean matches(String password, String hash) {
-        if (hash.isEmpty()) {
+        if (hash.isEmpty() || isEmpty(password)) {
             check(password, nobodys);
             return false;
         }

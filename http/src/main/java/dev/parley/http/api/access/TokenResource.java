@@ -79,7 +79,7 @@ public final class TokenResource implements Resource {
         AccessCommand.PutToken command = JsonObject.read(request, content, body -> {
             body.only(List.of("user", "ttl"));
             String user = body.text("user").orElse(request.caller().user());
-            ResourceNames.requireNameField("/user", user);
+            UserFields.requireName("/user", user);
             return new AccessCommand.PutToken(
                     secret.id(), user, secret.hash(cluster), end(request.caller(), user, body.text("ttl")));
         });

@@ -24,6 +24,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.Ownership;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public final class GroupResource implements Resource {
                 request.params(List.of("ttl")).duration("ttl", TTL_MIN, TTL_MAX).orElse(TTL_DEFAULT);
         Bytes content = request.body(Groups.DATA_BYTES_MAX);
         Bytes data = content.size() == 0 ? Bytes.EMPTY : JsonReader.compact(request, content, Groups.DATA_BYTES_MAX);
-        requireOwn(request.caller(), place);
+        requireOwn(request, place);
         return switch (groups.keepAlive(place.group(), place.member(), user(request), data, ttl)) {
             case JOINED ->
                 member(201, place).header("Location", "/v1/groups/" + place.group() + "/members/" + place.member());
@@ -96,9 +97,10 @@ public final class GroupResource implements Resource {
     }
 
     /** A member belongs to the user who joined it. */
-    private void requireOwn(Caller caller, Place place) {
+    private void requireOwn(ApiRequest request, Place place) {
+        Caller caller = request.caller();
         groups.userOf(place.group(), place.member())
-                .filter(owner -> !owner.equals(caller.user()))
+                .filter(owner -> !Ownership.isSame(owner, user(request)))
                 .ifPresent(other -> caller.require(Need.of(Verb.MANAGE, AccessKind.GROUP, place.group())));
     }
 
@@ -109,7 +111,10 @@ public final class GroupResource implements Resource {
             return "";
         }
         try (StateView view = newest.get()) {
-            return Access.hasOwners(view) ? request.caller().user() : "";
+            return Access.hasOwners(view)
+                    ? Ownership.identity(
+                            view, request.caller().user(), view.position().revision())
+                    : "";
         }
     }
 
@@ -125,7 +130,7 @@ public final class GroupResource implements Resource {
     private Answer leave(ApiRequest request, String rest) {
         Place place = Place.of(rest);
         request.params(List.of());
-        requireOwn(request.caller(), place);
+        requireOwn(request, place);
         groups.leave(place.group(), place.member());
         return Answer.of(204);
     }

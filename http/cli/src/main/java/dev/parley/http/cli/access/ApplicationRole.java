@@ -106,10 +106,9 @@ public record ApplicationRole(String name, List<Permission> permissions) {
 
     /** This role without the names of the other role's application, if that is named like this one with a dash and more. */
     public ApplicationRole without(ApplicationRole other) {
-        Optional<String> neighbour = other.application()
-                .filter(longer -> application()
-                        .filter(own -> longer.startsWith(own + "-"))
-                        .isPresent());
+        Optional<String> neighbour = other.application().filter(longer -> application()
+                .filter(own -> longer.startsWith(own + "-"))
+                .isPresent());
         if (neighbour.isEmpty()) {
             return this;
         }

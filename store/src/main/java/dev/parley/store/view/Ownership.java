@@ -1,0 +1,79 @@
+package dev.parley.store.view;
+
+import dev.parley.store.access.UserName;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.StateMap;
+import dev.parley.store.data.SystemKeys;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Ties ownership to a user rather than to a name, so that a new user inherits nothing from a deleted one of the same name.
+ *
+ * <p>Leases, processes and hooks store their owner's name. Deleting the user <em>retires</em> that name in all of them: it becomes
+ * {@code bob (deleted)}, which no user can have. They still belong to somebody else then, so they keep their protection from other users.
+ * What lives outside the agreed state cannot be rewritten in that step, and stores an {@linkplain #identity identity} instead.
+ */
+public final class Ownership {
+    private static final String RETIRED = " (deleted)";
+
+    private Ownership() {}
+
+    /** False until all nodes follow these rules, because their states would differ otherwise. */
+    public static boolean isByIdentity(MapView view) {
+        return ClusterState.formatLevel(view) >= EntryCodec.LEVEL_OF_USER_IDENTITIES;
+    }
+
+    /** The name and the revision that created the user, as in {@code bob#17}. Only the name while nodes compare names. */
+    public static String identity(MapView view, String user, long revision) {
+        if (!isByIdentity(view) || !UserName.isValid(user)) {
+            return user;
+        }
+        return view.liveAt(Keyspace.ACCESS, Access.Family.USER.keyOf(user), revision)
+                .map(live -> user + "#" + live.createRevision())
+                .orElse(user);
+    }
+
+    /** Whether an owner that was stored outside the agreed state is this identity, or is its name from before there were identities. */
+    public static boolean isSame(String owner, String identity) {
+        return identity.equals(owner) || identity.startsWith(owner + "#");
+    }
+
+    /** The name that the owner has, or had until the user was deleted. */
+    public static String nameOf(String owner) {
+        return owner.endsWith(RETIRED) ? owner.substring(0, owner.length() - RETIRED.length()) : owner;
+    }
+
+    /** Retires the users that were deleted before the cluster was upgraded. */
+    public static void retireUnknown(StateMap map, MapView uncached, long revision) {
+        Set<String> users = Access.all(uncached, Access.Family.USER, revision).stream()
+                .map(Access.Entry::name)
+                .collect(Collectors.toSet());
+        retire(map, uncached, owner -> UserName.isValid(owner) && !users.contains(owner));
+    }
+
+    /**
+     * Visits every owned lease, process and hook, which is affordable because users are rarely deleted.
+     *
+     * @param uncached the same state as {@code map}, read without keeping it in memory
+     */
+    public static void retire(StateMap map, MapView uncached, Predicate<String> isDeleted) {
+        Map<Bytes, Bytes> retired = new LinkedHashMap<>();
+        for (Bytes prefix : List.of(SystemKeys.LEASE_OWNERS, SystemKeys.OWNERS)) {
+            uncached.cells(prefix, (cell, owner) -> {
+                if (isDeleted.test(owner.utf8())) {
+                    retired.put(cell, Bytes.utf8(owner.utf8() + RETIRED));
+                }
+                return true;
+            });
+        }
+        retired.forEach(map::putCell);
+    }
+}
