@@ -131,6 +131,7 @@ final class RunCommand implements Callable<Integer> {
             throw Usage.error(
                     spec, "--endpoints is somebody's cluster, so that --nemesis cannot be used together with it");
         }
+        runner.checkApis(spec, api.chosen());
         api.check(spec, workload);
         return Usage.check(spec, () -> new Plan(workload, faults, time, clients, rate, seed.seed(), timeout))
                 .by(api.chosen());

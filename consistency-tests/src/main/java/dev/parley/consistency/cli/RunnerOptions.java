@@ -1,9 +1,11 @@
 package dev.parley.consistency.cli;
 
+import dev.parley.consistency.client.Api;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.Docker;
 import dev.parley.consistency.cluster.DockerEngine;
 import dev.parley.consistency.cluster.Endpoints;
+import dev.parley.consistency.cluster.EtcdProcesses;
 import dev.parley.consistency.cluster.LocalProcesses;
 import dev.parley.consistency.cluster.NodeBuild;
 import dev.parley.consistency.fault.Faults;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Where the cluster under test comes from. */
@@ -51,6 +54,12 @@ final class RunnerOptions {
                             + " only. Default: ${DEFAULT-VALUE}.")
     private String zookeeper;
 
+    @Option(
+            names = "--etcd",
+            paramLabel = "PROGRAM",
+            description = "Test local processes of this etcd program instead of Parley, to check the suite itself. Needs --api etcd.")
+    private String etcd = "";
+
     @Mixin
     private BuildOptions builds;
 
@@ -71,16 +80,23 @@ final class RunnerOptions {
 
     /** Whether nodes are local processes. */
     boolean usesProcesses() {
-        return runner.equals("process");
+        return runner.equals("process") || !etcd.isEmpty();
+    }
+
+    /** Refuses APIs that the cluster does not serve. */
+    void checkApis(CommandSpec spec, List<Api> apis) {
+        if (!etcd.isEmpty() && apis.contains(Api.PARLEY)) {
+            throw Usage.error(spec, "--etcd needs --api etcd");
+        }
     }
 
     boolean canChangeVoters() {
-        return runner.equals("docker") && zookeeper.equals("embedded") && nodes > 1;
+        return !usesProcesses() && zookeeper.equals("embedded") && nodes > 1;
     }
 
     /** Changes to local processes, and says so, when containers are asked for and no Docker engine answers. */
     void fallBack(PrintWriter out) {
-        if (runner.equals("docker") && endpoints.isEmpty() && !DockerEngine.answers()) {
+        if (runner.equals("docker") && etcd.isEmpty() && endpoints.isEmpty() && !DockerEngine.answers()) {
             out.println("No Docker engine answers: running on local processes, which can be killed, stopped and paused"
                     + " only.");
             out.flush();
@@ -109,6 +125,9 @@ final class RunnerOptions {
         if (external && usesProcesses()) {
             throw new IllegalArgumentException("--zookeeper external needs --runner docker");
         }
+        if (!etcd.isEmpty()) {
+            return new EtcdProcesses(Path.of(etcd), nodes, directory);
+        }
         Map<String, String> settings = Faults.settings(faults);
         return switch (runner) {
             case "process" -> new LocalProcesses(builds.processes(variant), nodes, directory, settings);
@@ -132,6 +151,9 @@ final class RunnerOptions {
 
     /** Returns the options that describe the same cluster again. */
     String command() {
+        if (endpoints.isEmpty() && !etcd.isEmpty()) {
+            return " --etcd " + etcd + " --nodes " + nodes;
+        }
         return endpoints.isEmpty()
                 ? " --runner " + runner + " --nodes " + nodes
                         + (zookeeper.equals("external") ? " --zookeeper external" : "")

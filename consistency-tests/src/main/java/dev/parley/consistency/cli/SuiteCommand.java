@@ -98,6 +98,7 @@ final class SuiteCommand implements Callable<Integer> {
         if (jobs < 1) {
             throw Usage.error(spec, "--jobs must be at least 1");
         }
+        runner.checkApis(spec, api.chosen());
         runner.fallBack(out);
         SuiteFiles files = new SuiteFiles(resume == null ? output.directory("suite") : resume);
         Terms terms = terms(files);

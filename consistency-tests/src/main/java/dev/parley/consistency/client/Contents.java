@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,23 @@ public record Contents(long revision, List<Json> items) {
         Pages pages = Pages.read(node, "/v1/kv?" + query, "after");
         long revision = pages.last().member("revision").asLong(-1);
         return pages.complete() ? Optional.of(new Contents(revision, pages.items())) : Optional.empty();
+    }
+
+    /**
+     * Reads all keys by the API of etcd, and returns nothing when the request was not answered.
+     *
+     * @param revision at which the node reads its own state; 0 for a linearizable read of the newest state
+     */
+    public static Optional<Contents> readByEtcd(NodeClient node, long revision) {
+        Json all = EtcdMessages.bytes("\0");
+        Json range = new Json.Obj(Map.of(
+                "key", all, "range_end", all, "revision", Json.of(revision), "serializable", Json.of(revision > 0)));
+        return Optional.of(node.send("POST", "/v3/kv/range", Map.of(), range.text()))
+                .filter(Reply::success)
+                .map(Reply::json)
+                .map(answer -> new Contents(
+                        revision > 0 ? revision : EtcdMessages.number(answer.get("header").get("revision")),
+                        answer.get("kvs").items().stream().map(EtcdMessages::item).toList()));
     }
 
     /** The SHA-256 of all items, in hexadecimal digits. */

@@ -34,7 +34,15 @@ public final class MachineProbe {
 
     /** Whether the node serves linearizable reads and writes. */
     public static boolean isReady(Machine machine) {
-        return ask(machine, "GET", "/readyz", READY_TIMEOUT).status() == 200;
+        try (NodeClient client = new NodeClient(machine.name(), machine.url(), READY_TIMEOUT)) {
+            return isReady(client);
+        }
+    }
+
+    /** As {@link #isReady(Machine)}, over the connections of a client. Older releases of etcd only have {@code /health}. */
+    public static boolean isReady(NodeClient node) {
+        int status = node.send("GET", "/readyz").status();
+        return status == 200 || status == 404 && node.send("GET", "/health").status() == 200;
     }
 
     public static boolean areReady(List<Machine> machines) {

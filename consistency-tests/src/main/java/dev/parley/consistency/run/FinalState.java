@@ -79,15 +79,24 @@ final class FinalState {
 
     private Optional<Long> revision() {
         return Polling.find(
-                () -> nodes.stream()
-                        .map(node -> node.send("GET", "/v1/kv?count_only=true"))
-                        .filter(reply -> reply.status() == 200)
-                        .map(reply -> reply.member("revision").asLong(0))
-                        .findFirst(),
-                ANSWERED_WITHIN);
+                () -> nodes.stream().flatMap(node -> revision(node).stream()).findFirst(), ANSWERED_WITHIN);
+    }
+
+    private static Optional<Long> revision(NodeClient node) {
+        if (isEtcd(node)) {
+            return Contents.readByEtcd(node, 0).map(Contents::revision);
+        }
+        return Optional.of(node.send("GET", "/v1/kv?count_only=true"))
+                .filter(reply -> reply.status() == 200)
+                .map(reply -> reply.member("revision").asLong(0));
+    }
+
+    /** Whether the node is etcd itself, which lacks the API of Parley. */
+    private static boolean isEtcd(NodeClient node) {
+        return node.send("GET", "/v1/kv?count_only=true&consistency=stale").status() == 404;
     }
 
     private static Optional<Contents> content(NodeClient node, long revision) {
-        return Polling.find(() -> Contents.read(node, "consistency=stale&revision=" + revision), ANSWERED_WITHIN);
+        return Polling.find(() -> isEtcd(node) ? Contents.readByEtcd(node, revision) : Contents.read(node, "consistency=stale&revision=" + revision), ANSWERED_WITHIN);
     }
 }

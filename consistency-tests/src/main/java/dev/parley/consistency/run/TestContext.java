@@ -4,6 +4,7 @@ import dev.parley.consistency.checker.Finding;
 import dev.parley.consistency.checker.SearchLimits;
 import dev.parley.consistency.checker.StatsChecker;
 import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
@@ -108,15 +109,11 @@ public final class TestContext implements AutoCloseable {
 
     /** Whether the node serves linearizable reads and writes. */
     public boolean isReady(Machine machine) {
-        return isReady(client(machine));
-    }
-
-    private static boolean isReady(NodeClient node) {
-        return node.send("GET", "/readyz").status() == 200;
+        return MachineProbe.isReady(client(machine));
     }
 
     boolean areReady() {
-        return nodes.values().stream().allMatch(TestContext::isReady);
+        return nodes.values().stream().allMatch(MachineProbe::isReady);
     }
 
     /** Returns {@code GET /v1/status} of a node; the JSON null when it does not answer. */

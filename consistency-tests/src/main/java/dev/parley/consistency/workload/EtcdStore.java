@@ -33,8 +33,9 @@ record EtcdStore(NodeClient node) implements Store {
             return reply.effect();
         }
         long code = reply.member("code").asLong(0);
-        boolean late = reply.member("error").asText().contains("timed out");
-        return REFUSALS.contains(code) || code == UNAVAILABLE && !late ? Effect.NONE : Effect.UNKNOWN;
+        // etcd also answers UNAVAILABLE to writes that it has proposed. Parley adds Retry-After to those that it has refused.
+        boolean refused = code == UNAVAILABLE && reply.header("retry-after").isPresent();
+        return REFUSALS.contains(code) || refused ? Effect.NONE : Effect.UNKNOWN;
     }
 
     private static String describe(Reply reply) {
