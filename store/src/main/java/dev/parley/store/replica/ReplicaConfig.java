@@ -62,7 +62,7 @@ public record ReplicaConfig(
      */
     public record Timing(Duration pollEvery, Duration absenceGrace, Duration lagMax, Duration staleWithoutLogAfter) {
         public static final Timing DEFAULT = new Timing(
-                Duration.ofMillis(250), Duration.ofMillis(1_500), Duration.ofSeconds(5), Duration.ofSeconds(3));
+                Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(3));
     }
 
     /**

@@ -27,6 +27,7 @@ public final class StatusResource implements Resource {
     private final NodeFacts facts;
     private final BooleanSupplier stopping;
     private final StatusBoard board;
+    private final ReadinessLatch readiness = new ReadinessLatch();
 
     public StatusResource(HttpConfig config, NodeFacts facts, BooleanSupplier stopping, StatusBoard board) {
         this.config = config;
@@ -54,7 +55,7 @@ public final class StatusResource implements Resource {
         Params params = request.params(List.of("consistency"), IGNORED_BY_PROBES);
         boolean stale = ReadLevel.of(params).stale();
         Status status = request.replica().status();
-        boolean ready = !leaves() && (stale ? status.staleReady() : status.ready());
+        boolean ready = !leaves() && (stale ? status.staleReady() : readiness.isReady(status));
         if (!ready) {
             throw Problem.of(ProblemType.NOT_READY, why(status))
                     .with(json -> json.name("ready").bool(false))
