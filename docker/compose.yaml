@@ -2,6 +2,7 @@
 #   docker compose -f docker/compose.yaml up -d        (docker-compose with Debian's package)
 #   curl -X PUT 127.0.0.1:7071/v1/kv/greeting -d hello
 #   curl        127.0.0.1:7072/v1/kv/greeting
+# Two more nodes join, and become voters, with: docker compose -f docker/compose.yaml --profile five up -d
 # Access rights are off: the ports are published to this machine only. Set PARLEY_CLUSTER_SECRET to a text of your
 # own of at least 16 characters before anybody else can reach the network.
 
@@ -15,16 +16,25 @@ x-node: &node
 x-environment: &environment
   PARLEY_CLUSTER_ID: compose
   PARLEY_CLUSTER_SECRET: ${PARLEY_CLUSTER_SECRET:-a-secret-for-trying-out-only}
-  PARLEY_ZOOKEEPER_EMBEDDED_PEERS: 1=n1:2888:3888:2181/7070,2=n2:2888:3888:2181/7070,3=n3:2888:3888:2181/7070
+  PARLEY_CLUSTER_VOTERS: 5 # three nodes are three voters, and five nodes are five
   PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # nobody else is in this network
   PARLEY_JAVA_OPTIONS: ${PARLEY_JAVA_OPTIONS:-}
+
+x-founder: &founder
+  <<: *environment
+  PARLEY_ZOOKEEPER_EMBEDDED_PEERS: 1=n1:2888:3888:2181/7070,2=n2:2888:3888:2181/7070,3=n3:2888:3888:2181/7070
+
+x-joiner: &joiner
+  <<: *environment
+  PARLEY_ZOOKEEPER_CONNECT: n1:2181,n2:2181,n3:2181
+  PARLEY_CLUSTER_MAY_BEGIN: "false"
 
 services:
   n1:
     <<: *node
     hostname: n1
     environment:
-      <<: *environment
+      <<: *founder
       PARLEY_NODE_ID: n1
       PARLEY_ZOOKEEPER_EMBEDDED_SERVER_ID: 1
       PARLEY_HTTP_ADVERTISE_URL: http://n1:7070
@@ -35,7 +45,7 @@ services:
     <<: *node
     hostname: n2
     environment:
-      <<: *environment
+      <<: *founder
       PARLEY_NODE_ID: n2
       PARLEY_ZOOKEEPER_EMBEDDED_SERVER_ID: 2
       PARLEY_HTTP_ADVERTISE_URL: http://n2:7070
@@ -46,12 +56,34 @@ services:
     <<: *node
     hostname: n3
     environment:
-      <<: *environment
+      <<: *founder
       PARLEY_NODE_ID: n3
       PARLEY_ZOOKEEPER_EMBEDDED_SERVER_ID: 3
       PARLEY_HTTP_ADVERTISE_URL: http://n3:7070
     ports: ["127.0.0.1:${PARLEY_PORT_3:-7073}:7070"]
     volumes: [n3:/var/lib/parley]
+
+  n4:
+    <<: *node
+    profiles: [five]
+    hostname: n4
+    environment:
+      <<: *joiner
+      PARLEY_NODE_ID: n4
+      PARLEY_HTTP_ADVERTISE_URL: http://n4:7070
+    ports: ["127.0.0.1:${PARLEY_PORT_4:-7074}:7070"]
+    volumes: [n4:/var/lib/parley]
+
+  n5:
+    <<: *node
+    profiles: [five]
+    hostname: n5
+    environment:
+      <<: *joiner
+      PARLEY_NODE_ID: n5
+      PARLEY_HTTP_ADVERTISE_URL: http://n5:7070
+    ports: ["127.0.0.1:${PARLEY_PORT_5:-7075}:7070"]
+    volumes: [n5:/var/lib/parley]
 
 networks:
   parley: {}
@@ -60,3 +92,5 @@ volumes:
   n1: {}
   n2: {}
   n3: {}
+  n4: {}
+  n5: {}

@@ -81,6 +81,8 @@ spec:
       # Otherwise the service above puts PARLEY_PORT and others into the environment, which no node takes for settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
+      # Makes the pod's pause container process 1. It reaps the orphans of the node's programs, which the JVM would leave as zombies.
+      shareProcessNamespace: true
       # A stop takes at most 10 seconds.
       terminationGracePeriodSeconds: 15
       securityContext:

@@ -17,6 +17,8 @@ spec:
       # Otherwise the service parley puts PARLEY_PORT and others into the environment, which no node takes for settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
+      # Makes the pod's pause container process 1. It reaps the orphans of the node's programs, which the JVM would leave as zombies.
+      shareProcessNamespace: true
       # A stop takes at most 10 seconds.
       terminationGracePeriodSeconds: 15
       securityContext:
@@ -59,10 +61,13 @@ spec:
               value: kubernetes
             - name: PARLEY_CLUSTER_SECRET_FILE
               value: /etc/parley/secret
-            # The first pods run the ZooKeeper servers. All others join them.
+            # The first three pods found the cluster, and all others join it. Do not change this list when you scale.
             - name: PARLEY_ZOOKEEPER_EMBEDDED_PEERS
               value: >-
                 1=parley-0.parley-members:2888:3888:2181/7070,2=parley-1.parley-members:2888:3888:2181/7070,3=parley-2.parley-members:2888:3888:2181/7070
+            # Three pods are three voters. A fourth is a standby, and with a fifth both are promoted.
+            - name: PARLEY_CLUSTER_VOTERS
+              value: "5"
             - name: PARLEY_HTTP_ADVERTISE_URL
               value: https://$(POD_NAME).parley-members:7070
             # The names of the service for clients.
@@ -80,6 +85,10 @@ spec:
             - {name: zookeeper, containerPort: 2181}
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
+            # The same three for a pod that has joined and was promoted.
+            - {name: joined-zk, containerPort: 17070}
+            - {name: joined-quorum, containerPort: 22070}
+            - {name: joined-election, containerPort: 27070}
           # The first start may rebuild tables from another node before it serves even local reads.
           startupProbe:
             httpGet: {path: /livez, port: http, scheme: HTTPS}

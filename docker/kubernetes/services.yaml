@@ -14,6 +14,9 @@ spec:
     - {name: zookeeper, port: 2181}
     - {name: quorum, port: 2888}
     - {name: election, port: 3888}
+    - {name: joined-zk, port: 17070}
+    - {name: joined-quorum, port: 22070}
+    - {name: joined-election, port: 27070}
 ---
 # For clients: only pods that are ready.
 apiVersion: v1

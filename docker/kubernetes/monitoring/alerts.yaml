@@ -8,6 +8,11 @@ spec:
   groups:
     - name: parley
       rules:
+        - alert: ParleyUnreachable
+          # The operator names the job after the service. A node that is down reports none of the metrics below.
+          expr: up{job="parley-members"} == 0 or absent(up{job="parley-members"})
+          for: 5m
+          annotations: {summary: "Prometheus cannot scrape {{ or $labels.pod \"any node\" }}."}
         - alert: ParleyNotReady
           expr: parley_ready == 0
           for: 5m

@@ -10,6 +10,7 @@ import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.ensemble.EnsembleGuard;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,36 @@ final class KubernetesTest {
                                 .hosts());
             }
         }
+    }
+
+    @Test
+    @DisplayName("five pods become five voters, and the ports of a promoted pod are declared")
+    void scalingAddsVoters() throws Exception {
+        NodeConfig joined = config(start(base, 4));
+        assertEquals(5, joined.voters().orElseThrow().wanted());
+        assertEquals(joined.voters(), config(start(base, 0)).voters());
+        var server = EnsembleGuard.settingsOfJoined(joined, 5).self();
+        assertEquals("parley-4.parley-members", server.host());
+        List<String> declared = named("parley-members", of("Service", base)).content().findValuesAsText("port");
+        for (int port : List.of(server.clientPort(), server.quorumPort(), server.electionPort())) {
+            assertTrue(declared.contains(Integer.toString(port)), () -> port + " in " + declared);
+        }
+    }
+
+    @Test
+    @DisplayName("the node is not process 1, so the orphans of its programs are reaped")
+    void podsHaveAnInitProcess() {
+        for (List<KubernetesResource> all : List.of(firstRelease, base)) {
+            assertTrue(nodes(all).pod().at("/spec/shareProcessNamespace").asBoolean());
+        }
+    }
+
+    @Test
+    @DisplayName("an alert fires for a node that the monitor cannot scrape")
+    void unreachableNodesRaiseAnAlert() {
+        String job = nodes(base).content().at("/spec/serviceName").asText();
+        assertTrue(of("PrometheusRule", base).getFirst().content().findValuesAsText("expr").stream()
+                .anyMatch(rule -> rule.startsWith("up{job=\"" + job + "\"} == 0")));
     }
 
     @Test
