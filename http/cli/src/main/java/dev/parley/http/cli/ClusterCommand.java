@@ -52,6 +52,13 @@ final class ClusterCommand implements Runnable {
     private int nodes = 3;
 
     @Option(
+            names = "--voters",
+            paramLabel = "<3 or 5>",
+            description = "Sets cluster.voters: the cluster promotes nodes until so many vote, and replaces voters that stay down."
+                    + " Default: the nodes that founded the cluster vote")
+    private Optional<Integer> voters = Optional.empty();
+
+    @Option(
             names = "--port",
             paramLabel = "<port>",
             description = "Of the first node; the others follow upward. ZooKeeper's are 10000, 15000 and 20000 above,"
@@ -87,12 +94,16 @@ final class ClusterCommand implements Runnable {
                     spec.commandLine(),
                     "--port must be from " + PORT_MIN + " to " + (65_536 - nodes) + ", was " + port);
         }
-        var layout = ClusterLayout.in(data, nodes, firstPort()).onFreePorts();
+        if (voters.filter(count -> count != 3 && count != 5).isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--voters must be 3 or 5, was " + voters.get());
+        }
+        var layout = ClusterLayout.in(data, nodes, firstPort(), voters.orElse(nodes)).onFreePorts();
         Path secret = layout.secretFile(new SecureRandom());
         Map<String, String> all = new TreeMap<>(Map.of(Setting.LOGGING_FORMAT.key(), logFormat));
         all.put(
                 Setting.CONFIG_KEY_FILE.key(),
                 ClusterLayout.sealingKeyFile(data, new SecureRandom()).toString());
+        voters.ifPresent(count -> all.put(Setting.CLUSTER_VOTERS.key(), count.toString()));
         Optional<SecureNodes> security = secure ? Optional.of(SecureNodes.in(data)) : Optional.empty();
         security.map(SecureNodes::settings)
                 .ifPresent(told -> told.forEach((setting, value) -> all.put(setting.key(), value)));

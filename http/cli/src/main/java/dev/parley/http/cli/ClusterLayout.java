@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Which nodes a cluster on one machine has, and what each is told. The first {@code servers} of them are the ZooKeeper
+ * Which nodes a cluster on one machine has, and what each is told. The first {@code servers} of them found the ZooKeeper
  * ensemble; their number is fixed by the first start and kept in the file {@code ensemble}.
  *
  * @param port at which the first node serves HTTP; the others follow upward
@@ -36,11 +36,17 @@ record ClusterLayout(Path data, int nodes, int port, List<Ports> zookeeper) {
      * @throws CommandFailure when there are fewer nodes than the ensemble of an earlier start had
      */
     static ClusterLayout in(Path data, int nodes, int port) {
+        return in(data, nodes, port, nodes);
+    }
+
+    /** As {@link #in(Path, int, int)}, but a new cluster is founded by at most {@code votersMax} nodes. */
+    static ClusterLayout in(Path data, int nodes, int port, int votersMax) {
+        int founders = Math.min(nodes, votersMax);
         try {
             Files.createDirectories(data);
             Path kept = data.resolve("ensemble");
             if (!Files.exists(kept)) {
-                NodeIdentity.replace(kept, (nodes >= 5 ? 5 : nodes >= 3 ? 3 : 1) + "\n");
+                NodeIdentity.replace(kept, (founders >= 5 ? 5 : founders >= 3 ? 3 : 1) + "\n");
             }
             int servers = Integer.parseInt(Files.readString(kept).strip());
             if (nodes < servers) {
