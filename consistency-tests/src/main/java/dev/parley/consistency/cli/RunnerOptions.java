@@ -57,7 +57,8 @@ final class RunnerOptions {
     @Option(
             names = "--etcd",
             paramLabel = "PROGRAM",
-            description = "Test local processes of this etcd program instead of Parley, to check the suite itself. Needs --api etcd.")
+            description =
+                    "Test local processes of this etcd program instead of Parley, to check the suite itself. Needs --api etcd.")
     private String etcd = "";
 
     @Mixin

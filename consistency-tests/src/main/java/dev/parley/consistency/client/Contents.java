@@ -40,8 +40,12 @@ public record Contents(long revision, List<Json> items) {
                 .filter(Reply::success)
                 .map(Reply::json)
                 .map(answer -> new Contents(
-                        revision > 0 ? revision : EtcdMessages.number(answer.get("header").get("revision")),
-                        answer.get("kvs").items().stream().map(EtcdMessages::item).toList()));
+                        revision > 0
+                                ? revision
+                                : EtcdMessages.number(answer.get("header").get("revision")),
+                        answer.get("kvs").items().stream()
+                                .map(EtcdMessages::item)
+                                .toList()));
     }
 
     /** The SHA-256 of all items, in hexadecimal digits. */

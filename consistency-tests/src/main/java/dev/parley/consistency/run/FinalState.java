@@ -97,6 +97,10 @@ final class FinalState {
     }
 
     private static Optional<Contents> content(NodeClient node, long revision) {
-        return Polling.find(() -> isEtcd(node) ? Contents.readByEtcd(node, revision) : Contents.read(node, "consistency=stale&revision=" + revision), ANSWERED_WITHIN);
+        return Polling.find(
+                () -> isEtcd(node)
+                        ? Contents.readByEtcd(node, revision)
+                        : Contents.read(node, "consistency=stale&revision=" + revision),
+                ANSWERED_WITHIN);
     }
 }

@@ -33,7 +33,8 @@ record EtcdStore(NodeClient node) implements Store {
             return reply.effect();
         }
         long code = reply.member("code").asLong(0);
-        // etcd also answers UNAVAILABLE to writes that it has proposed. Parley adds Retry-After to those that it has refused.
+        // etcd also answers UNAVAILABLE to writes that it has proposed. Parley adds Retry-After to those that it has
+        // refused.
         boolean refused = code == UNAVAILABLE && reply.header("retry-after").isPresent();
         return REFUSALS.contains(code) || refused ? Effect.NONE : Effect.UNKNOWN;
     }

@@ -61,8 +61,8 @@ public record ReplicaConfig(
      * @param staleWithoutLogAfter how long a starting node tries to reach the log before it serves stale reads without it
      */
     public record Timing(Duration pollEvery, Duration absenceGrace, Duration lagMax, Duration staleWithoutLogAfter) {
-        public static final Timing DEFAULT = new Timing(
-                Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(3));
+        public static final Timing DEFAULT =
+                new Timing(Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(3));
     }
 
     /**

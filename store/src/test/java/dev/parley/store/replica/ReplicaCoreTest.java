@@ -239,11 +239,11 @@ final class ReplicaCoreTest {
     void inAShortAbsenceRequestsAreAcceptedThoughNotServed() {
         HandDriven node = HandDriven.start();
         node.client.disconnect();
-        node.run(Duration.ofSeconds(1));
+        node.run(Duration.ofMillis(1_900));
         assertFalse(node.core.status().ready());
         assertTrue(node.core.status().accepting());
 
-        node.run(Duration.ofSeconds(1));
+        node.run(Duration.ofMillis(300));
         assertFalse(node.core.status().accepting());
     }
 

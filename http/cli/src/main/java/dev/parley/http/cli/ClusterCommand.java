@@ -54,8 +54,9 @@ final class ClusterCommand implements Runnable {
     @Option(
             names = "--voters",
             paramLabel = "<3 or 5>",
-            description = "Sets cluster.voters: the cluster promotes nodes until so many vote, and replaces voters that stay down."
-                    + " Default: the nodes that founded the cluster vote")
+            description =
+                    "Sets cluster.voters: the cluster promotes nodes until so many vote, and replaces voters that stay down."
+                            + " Default: the nodes that founded the cluster vote")
     private Optional<Integer> voters = Optional.empty();
 
     @Option(
@@ -97,7 +98,8 @@ final class ClusterCommand implements Runnable {
         if (voters.filter(count -> count != 3 && count != 5).isPresent()) {
             throw new ParameterException(spec.commandLine(), "--voters must be 3 or 5, was " + voters.get());
         }
-        var layout = ClusterLayout.in(data, nodes, firstPort(), voters.orElse(nodes)).onFreePorts();
+        var layout =
+                ClusterLayout.in(data, nodes, firstPort(), voters.orElse(nodes)).onFreePorts();
         Path secret = layout.secretFile(new SecureRandom());
         Map<String, String> all = new TreeMap<>(Map.of(Setting.LOGGING_FORMAT.key(), logFormat));
         all.put(

@@ -109,7 +109,8 @@ final class KubernetesTest {
         assertEquals(joined.voters(), config(start(base, 0)).voters());
         var server = EnsembleGuard.settingsOfJoined(joined, 5).self();
         assertEquals("parley-4.parley-members", server.host());
-        List<String> declared = named("parley-members", of("Service", base)).content().findValuesAsText("port");
+        List<String> declared =
+                named("parley-members", of("Service", base)).content().findValuesAsText("port");
         for (int port : List.of(server.clientPort(), server.quorumPort(), server.electionPort())) {
             assertTrue(declared.contains(Integer.toString(port)), () -> port + " in " + declared);
         }
