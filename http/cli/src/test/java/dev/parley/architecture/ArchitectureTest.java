@@ -106,8 +106,28 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheServerImportsJavalinAndJetty() {
-        holds(onlyIn("dev.parley.http.server..", WEB));
+    void onlyTheServerImportsJettyAndServlets() {
+        holds(onlyIn("dev.parley.http.server..", "org.eclipse.jetty..", "jakarta.servlet.."));
+    }
+
+    @Test
+    void onlyTheServerAndTheApiImportJavalin() {
+        holds(noClasses()
+                .that()
+                .resideOutsideOfPackages("dev.parley.http.server..", "dev.parley.http.api..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.javalin.."));
+    }
+
+    @Test
+    void parleysApiDoesNotKnowEtcds() {
+        holds(noClasses()
+                .that()
+                .resideInAPackage("dev.parley.http.api..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("dev.parley.http.etcd.."));
     }
 
     /** What a request and an answer are does not depend on what they are about. */

@@ -178,7 +178,7 @@ public final class Routes implements Protocol {
                 new QueueResource(board.events(), node.environment()),
                 new MetricsResource(meters, config.admission().opensMetrics()),
                 new SystemResource(members, board),
-                new ConfigResource(replica, configChanges, longPoll, clients),
+                new ConfigResource(configChanges, longPoll, clients),
                 new ConfigReleaseResource(configChanges),
                 new ConfigListResource(digestReads),
                 new ConfigAppListResource(),

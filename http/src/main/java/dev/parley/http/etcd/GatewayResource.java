@@ -34,23 +34,23 @@ public final class GatewayResource implements Protocol {
         return List.of(
                 Route.ofCalls("/v3/watch", GatewayResource::auditClass)
                         .undescribed()
-                        .on("POST", (request, rest) -> call(request, "watch"))
-                        .on("GET", this::socket),
+                        .direct("POST", (request, rest) -> call(request, "watch"))
+                        .direct("GET", this::socket),
                 Route.ofCalls("/v3/<path>", GatewayResource::auditClass)
                         .undescribed()
-                        .on("POST", this::call),
+                        .direct("POST", this::call),
                 Route.ofCalls("/v3beta/<path>", GatewayResource::auditClass)
                         .undescribed()
-                        .on("POST", this::call),
+                        .direct("POST", this::call),
                 Route.ofCalls("/v3alpha/<path>", GatewayResource::auditClass)
                         .undescribed()
-                        .on("POST", this::call),
+                        .direct("POST", this::call),
                 Route.local("/version", RouteRights.PUBLIC, AuditClass.NONE)
                         .undescribed()
-                        .on("GET", this::version),
+                        .direct("GET", this::version),
                 Route.local("/health", RouteRights.PUBLIC, AuditClass.NONE)
                         .undescribed()
-                        .on("GET", this::health));
+                        .direct("GET", this::health));
     }
 
     /** Applies until the call is known, which then reports its own class. */

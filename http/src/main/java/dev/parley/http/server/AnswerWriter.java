@@ -133,7 +133,7 @@ final class AnswerWriter {
      * A large answer stays in memory until the client has read it. When there is no room for it, the request is refused, unless it has
      * changed something, which must be said, or came from another node.
      */
-    private Answer affordable(Request request, Answer answer) {
+    Answer affordable(Request request, Answer answer) {
         int size = answer.body().length;
         if (size <= HeapShare.UNCOUNTED_BYTES || request.heap().take(size)) {
             return answer;
@@ -149,13 +149,18 @@ final class AnswerWriter {
         return request.path().startsWith("/internal/");
     }
 
-    private void send(Request request, Response response, Answer answer, Callback end) throws IOException {
+    /** As {@link #begin(Response, Answer, String)}, and disposes of whatever the handler did not read of the request's body. */
+    void begin(Request request, Response response, Answer answer) {
         boolean reusable = answer.stream().isPresent() || request.discardBody();
         begin(response, answer, request.id());
         RequestIds.trace(request).ifPresent(trace -> response.getHeaders().put(RequestIds.TRACE_HEADER, trace));
         if (!reusable) {
             response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
         }
+    }
+
+    private void send(Request request, Response response, Answer answer, Callback end) throws IOException {
+        begin(request, response, answer);
         if (answer.stream().isEmpty()) {
             finish(response, answer, end);
             return;

@@ -27,6 +27,7 @@ import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Connection;
@@ -38,11 +39,15 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Takes every request of HTTP/1.1: makes a plain {@link Request} of what Jetty read and has the {@link RequestDispatcher} answer it.
- * Jetty calls it on the thread that reads from all clients, so only what never waits runs there. Every other request has a virtual thread
- * of its own.
+ * The handler in front of Javalin. It takes every HTTP/1.1 request, serves those of direct routes itself and passes the others to Javalin,
+ * which it wraps. Jetty calls it on the thread that reads from all clients, so only handlers that never wait run there. Every other request
+ * gets a virtual thread.
  */
-final class ApiHandler extends Handler.Abstract {
+final class ApiHandler extends Handler.Wrapper {
+    /** The servlet container would normalize or refuse some paths, so it sees only this one. {@link JavalinRequest} restores the real path. */
+    private static final HttpURI SERVLET_URI = HttpURI.from("/");
+
+    private final DirectRouter router;
     private final RequestDispatcher api;
     private final AnswerWriter writer;
     private final RequestIds ids;
@@ -51,19 +56,25 @@ final class ApiHandler extends Handler.Abstract {
     private final LongSupplier nanos;
 
     ApiHandler(
+            DirectRouter router,
             RequestDispatcher api,
             AnswerWriter writer,
             RequestIds ids,
             RequestLimits limits,
             HeapShare heap,
             LongSupplier nanos) {
-        super(InvocationType.NON_BLOCKING);
+        this.router = router;
         this.api = api;
         this.writer = writer;
         this.ids = ids;
         this.limits = limits;
         this.heap = heap;
         this.nanos = nanos;
+    }
+
+    @Override
+    public InvocationType getInvocationType() {
+        return InvocationType.NON_BLOCKING;
     }
 
     @Override
@@ -75,15 +86,36 @@ final class ApiHandler extends Handler.Abstract {
         HeapShare.Part part = heap.part();
         JettyClient client = new JettyClient(sent);
         ApiRequest request = requestOf(sent, client, part);
-        var exchange = api.begin(request, writer.to(request, sent, response, Callback.from(callback, part::close)));
-        if (exchange.isPrompt() && client.readArrived()) {
-            exchange.runPromptly(ClientEndPoint.of(sent)
-                    .<Executor>map(end -> end::runOnSelector)
-                    .orElse(RequestDispatcher.ANSWERING));
+        Callback end = Callback.from(callback, part::close);
+        Optional<RouteMatch> direct = router.find(request.path());
+        if (direct.isEmpty()) {
+            Thread.ofVirtual().name("parley-http-request").start(() -> passToJavalin(request, sent, response, end));
+            return true;
+        }
+        RouteMatch match = direct.get();
+        var exchange = api.begin(request, writer.to(request, sent, response, end));
+        if (exchange.isPrompt(match) && client.readArrived()) {
+            exchange.servePromptly(
+                    match,
+                    ClientEndPoint.of(sent)
+                            .<Executor>map(endPoint -> endPoint::runOnSelector)
+                            .orElse(RequestDispatcher.ANSWERING));
         } else {
-            Thread.ofVirtual().name("parley-http-request").start(exchange);
+            Thread.ofVirtual().name("parley-http-request").start(() -> exchange.serve(match));
         }
         return true;
+    }
+
+    private void passToJavalin(
+            ApiRequest request, org.eclipse.jetty.server.Request sent, Response response, Callback end) {
+        sent.setAttribute(ApiRequest.ATTRIBUTE, request);
+        try {
+            if (!super.handle(org.eclipse.jetty.server.Request.serveAs(sent, SERVLET_URI), response, end)) {
+                Response.writeError(sent, response, end, HttpStatus.SERVICE_UNAVAILABLE_503); // the server is stopping
+            }
+        } catch (Exception | Error failure) {
+            end.failed(failure);
+        }
     }
 
     /** The path as it was sent, by which everything is routed and judged: {@code /v1/kv/../../livez} is a key. */

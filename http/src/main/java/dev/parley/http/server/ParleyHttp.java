@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP server of a node. Javalin and Jetty accept connections and read requests; {@link ApiHandler} serves each on a virtual
- * thread of its own.
+ * The HTTP server of a node. Jetty reads the requests, {@link ApiHandler} serves those for keys, streams and etcd, and
+ * {@link JavalinRoutes} serves all others.
  *
  * <p>To stop: {@link #stopServing()} makes {@code /readyz} report it and ends long polls and watches; {@link #close()} waits for
  * running requests and closes the port.
@@ -117,7 +117,8 @@ public final class ParleyHttp implements AutoCloseable {
         WebSockets sockets = new WebSockets();
         AnswerWriter writer = new AnswerWriter(config.node(), api, sockets);
         HeapShare heap = new HeapShare(config.heapBytes());
-        ApiHandler handler = new ApiHandler(api, writer, ids, config.limits(), heap, environment.nanos());
+        ApiHandler handler = new ApiHandler(
+                new DirectRouter(protocols.routes()), api, writer, ids, config.limits(), heap, environment.nanos());
         ServerErrors errors = new ServerErrors(problems, writer, ids);
         GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), hosts, heap, meters);
         List<Handler> handlers = new ArrayList<>();
@@ -129,10 +130,13 @@ public final class ParleyHttp implements AutoCloseable {
                 .ifPresent(tls -> handlers.add(new CertificateUsers(tls)));
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
         handlers.addAll(List.of(handler, grpc));
-        Handler everything = new Everything(handlers);
+        Handler everything = new Everything(handlers, handler);
         config.tls().ifPresent(tls -> meters.certificate(tls::expiry, environment.epochMillis()));
         Strangers strangers = new Strangers(environment.nanos(), access::enforces);
-        Javalin javalin = Javalin.create(settings -> configure(settings, config, strangers, everything, errors));
+        Javalin javalin = Javalin.create(settings -> {
+            configure(settings, config, strangers, everything, errors);
+            new JavalinRoutes(protocols.routes(), api, writer).configure(settings);
+        });
         try {
             javalin.start();
         } catch (JavalinBindException failure) {
@@ -159,11 +163,7 @@ public final class ParleyHttp implements AutoCloseable {
         }
     }
 
-    /**
-     * Javalin makes the server, starts it and appends its servlet layer to the handlers. {@link ApiHandler} stands before that and
-     * serves everything: a key is the raw rest of a path, which servlets would decode, shorten or refuse ({@code a%2Fb},
-     * {@code a//b}, {@code %zz}).
-     */
+    /** Configures the Jetty server that Javalin creates. */
     private static void configure(
             JavalinConfig settings, HttpConfig config, Strangers strangers, Handler everything, ServerErrors errors) {
         settings.startup.showJavalinBanner = false;
@@ -180,10 +180,19 @@ public final class ParleyHttp implements AutoCloseable {
         settings.jetty.addConnector((server, http) -> connector(server, http, config, strangers, config.port()));
     }
 
-    /** Where Javalin appends its layer, which is never reached. */
+    /** The handlers of the server, in the order in which they see a request. */
     private static final class Everything extends Handler.Sequence {
-        Everything(List<Handler> handlers) {
+        private final ApiHandler api;
+
+        Everything(List<Handler> handlers, ApiHandler api) {
             super(handlers);
+            this.api = api;
+        }
+
+        /** Javalin adds its servlet layer here. That layer blocks, so it goes behind the handler that gives it a thread. */
+        @Override
+        public void addHandler(Handler javalin) {
+            api.setHandler(javalin);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.Router;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.api.answer.Outcomes;
@@ -11,6 +10,7 @@ import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.Route.Handling;
+import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.RouteRights.Openness;
 import dev.parley.http.api.resource.Trail;
 import dev.parley.http.api.resource.UserLimit;
@@ -21,7 +21,6 @@ import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
-import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.WebSocketHandshake;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
@@ -36,11 +35,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers requests: finds the route, checks what holds for all routes, and turns failures into problems. Any thread. */
+/**
+ * The steps that every request goes through, whether Javalin serves it or the handler in front: authentication, authorization, the audit log,
+ * metrics, and turning failures into problems. Any thread.
+ */
 final class RequestDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
 
-    private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
+    /** The methods that a route can support. */
+    static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
     private static final Request.ClientGone RIGHT_WITHDRAWN =
             new Request.ClientGone(new IOException("a right that the answer takes was withdrawn"));
@@ -54,7 +57,7 @@ final class RequestDispatcher {
 
     private final AccessControl access;
     private final Protocols protocols;
-    private final Router router;
+
     private final Cors cors;
     private final Replica replica;
     private final NodeFacts facts;
@@ -80,7 +83,7 @@ final class RequestDispatcher {
         this.nanos = nanos;
         this.access = access;
         this.protocols = protocols;
-        this.router = new Router(protocols.routes());
+
         this.cors = cors;
         this.replica = replica;
         this.facts = facts;
@@ -100,17 +103,16 @@ final class RequestDispatcher {
         void abort(Request.ClientGone gone);
     }
 
-    /** Begins to serve a request; {@link Exchange#run} goes on. */
     Exchange begin(ApiRequest request, Sender sender) {
         return new Exchange(request, sender);
     }
 
     /** One request until it is answered. */
-    final class Exchange implements Runnable {
+    final class Exchange {
         private final ApiRequest request;
         private final Sender sender;
         private final long began = nanos.getAsLong();
-        private final Optional<Router.Match> match;
+        private Optional<RouteMatch> match = Optional.empty();
         private Optional<String> origin = Optional.empty();
 
         /** Remains {@link Trail#NONE} while it makes no difference who the caller is. */
@@ -121,40 +123,58 @@ final class RequestDispatcher {
         private Exchange(ApiRequest request, Sender sender) {
             this.request = request;
             this.sender = sender;
-            this.match =
-                    router.find(request.path()).filter(found -> found.route().existsFor(request));
         }
 
-        /** Whether {@link #run} returns at once when the whole body is there. */
-        boolean isPrompt() {
-            return match.isPresent()
-                    && match.get().route().handlers().get(request.method()) instanceof Handling.Prompt
+        /** Whether {@link #serve} returns at once when the whole body is there. */
+        boolean isPrompt(RouteMatch direct) {
+            return direct.route().handlers().get(request.method()) instanceof Handling.Prompt
                     && !request.hasHeader("Origin")
                     && !access.isAuditWaitedFor();
         }
 
         /**
-         * As {@link #run}, when the exchange {@linkplain #isPrompt is prompt} and the whole body is there.
+         * As {@link #serve}, when the exchange {@linkplain #isPrompt is prompt} and the whole body is there.
          *
          * @param shared runs what never waits. That holds for the answer to a write, while a read may wait for the disk
          */
-        void runPromptly(Executor shared) {
+        void servePromptly(RouteMatch direct, Executor shared) {
             answering = request.changes() ? shared : later;
-            run();
+            serve(direct);
         }
 
-        @Override
-        public void run() {
+        /** Takes a request for a direct route through all steps. For the other routes, Javalin calls the steps one by one. */
+        void serve(RouteMatch direct) {
             try {
-                authenticate();
-                serve();
+                authenticate(Optional.of(direct));
+                authorize(direct.route().rights());
+                Handling handling = direct.route().handlers().get(request.method());
+                if (handling instanceof Handling.Prompt(var handler)) {
+                    handler.answer(request, direct.subject()).thenAcceptAsync(this::send, answering);
+                } else if (handling instanceof Handling.Direct(var handler)) {
+                    send(() -> handler.answer(request, direct.subject()));
+                } else {
+                    respondToOtherMethod();
+                }
             } catch (RuntimeException | Error failure) {
                 fail(failure);
             }
         }
 
-        /** Finds out who the caller is, and attaches the caller to the request. */
-        private void authenticate() {
+        /** The caller is authenticated first, so that strangers do not learn which paths exist. */
+        void refuseUnknownPath() {
+            send(() -> {
+                authenticate(Optional.empty());
+                throw Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no resource under " + request.path() + ".");
+            });
+        }
+
+        /**
+         * Finds out who the caller is, and attaches the caller to the request.
+         *
+         * @param found empty if the path leads nowhere
+         */
+        void authenticate(Optional<RouteMatch> found) {
+            match = found;
             trail = beginTrail();
             origin = cors.check(request);
             if (opensStream()) {
@@ -165,6 +185,9 @@ final class RequestDispatcher {
                 request.belongTo(() -> caller.take(UserLimit.CONNECTIONS));
             }
             request.authenticated(caller, new CallersReplica(replica, access, caller));
+            if (request.hasFragment()) {
+                throw Problem.of(ProblemType.MALFORMED_PATH, "A number sign in a path must be sent as %23.");
+            }
         }
 
         private Trail beginTrail() {
@@ -180,17 +203,34 @@ final class RequestDispatcher {
             return access.identify(request, protocols.credentials(request), openness, trail);
         }
 
+        /** Checks the caller's permissions, and then the headers that mean the same on every route. */
+        void authorize(RouteRights rights) {
+            requirePermissions(request.caller(), rights);
+            Route route = match.orElseThrow().route();
+            if (!route.handlers().containsKey(request.method())) {
+                return;
+            }
+            if (request.changes()) {
+                request.requireWhole();
+                if (!route.conditional()) {
+                    request.requireUnconditional();
+                }
+            } else if (route.events()) {
+                request.readLastEventId();
+            }
+        }
+
         /** @throws Problem if the caller lacks a permission, or if the request must be audited and cannot be */
-        private void authorize(Caller caller, Router.Match found) {
+        private void requirePermissions(Caller caller, RouteRights rights) {
             if (caller == Caller.ANYBODY) {
                 return;
             }
+            RouteMatch found = match.orElseThrow();
             Route route = found.route();
             if (!request.method().equals("OPTIONS")) { // browsers send preflight requests without credentials
-                String subject = route.takesRest() ? found.rest() : ResourceNames.segments(found.rest())[0];
-                route.rights().needs().of(request, subject).forEach(caller::require);
+                rights.needs().of(request, found.subject()).forEach(caller::require);
             }
-            boolean changes = request.changes() && route.rights().openness() != Openness.PER_CALL;
+            boolean changes = request.changes() && rights.openness() != Openness.PER_CALL;
             trail.serve(route.template(), route.auditClass(request), changes);
         }
 
@@ -204,14 +244,18 @@ final class RequestDispatcher {
             return match.map(found -> found.route().template()).orElse("");
         }
 
-        private void serve() {
-            Router.Match found = matched(request, match);
-            authorize(request.caller(), found);
-            switch (handling(request, found)) {
-                case Handling.Waiting(var handler) -> send(() -> handler.answer(request, found.rest()));
-                case Handling.Prompt(var handler) ->
-                    handler.answer(request, found.rest()).thenAcceptAsync(this::send, answering);
+        /** Sends what a Javalin handler returned. */
+        void respond(Answer answer) {
+            if (!answer.isWhole()) {
+                answer.stream().ifPresent(Answer.Stream::close);
+                throw new IllegalStateException(route() + " answers with a stream, so it must be a direct route");
             }
+            send(() -> answer);
+        }
+
+        /** Answers a method that the route has no handler for. */
+        void respondToOtherMethod() {
+            send(() -> otherMethod(request, match.orElseThrow()));
         }
 
         /** Makes the answer, or that to the {@link Problem} which is thrown, and sends it. */
@@ -234,7 +278,7 @@ final class RequestDispatcher {
             try {
                 if (request.caller() == Caller.ANYBODY) { // enforcement began after the request arrived
                     trail = beginTrail();
-                    authorize(identify(), match.orElseThrow());
+                    requirePermissions(identify(), match.orElseThrow().route().rights());
                     if (!answer.isWhole()) { // a stream would go on without checks
                         throw Outcomes.refusal(Replica.Refusal.ENFORCEMENT_BEGAN);
                     }
@@ -256,7 +300,7 @@ final class RequestDispatcher {
             return known ? answer.notModified() : answer;
         }
 
-        private void fail(Throwable failure) {
+        void fail(Throwable failure) {
             switch (failure) {
                 case Problem problem -> complete(refused(request, problem));
                 case Request.ClientGone gone -> {
@@ -328,38 +372,16 @@ final class RequestDispatcher {
         return METHODS.contains(request.method()) ? request.method() : "other";
     }
 
-    private static Router.Match matched(Request request, Optional<Router.Match> match) {
-        if (request.hasFragment()) {
-            throw Problem.of(ProblemType.MALFORMED_PATH, "A number sign in a path must be sent as %23.");
-        }
-        return match.orElseThrow(
-                () -> Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no resource under " + request.path() + "."));
-    }
-
-    /** Finds out who serves the method, after the checks that hold for every route. */
-    private static Handling handling(Request request, Router.Match found) {
+    private static Answer otherMethod(Request request, RouteMatch found) {
         Route route = found.route();
-        Handling handler = route.handlers().get(request.method());
-        if (handler != null) {
-            if (request.changes()) {
-                request.requireWhole();
-                if (!route.conditional()) {
-                    request.requireUnconditional();
-                }
-            } else if (route.events()) {
-                request.readLastEventId();
-            }
-            return handler;
-        }
         if (route.takesRest()) {
-            PathKeys.ofPath(found.rest()); // a malformed key is reported before a wrong method
+            PathKeys.ofPath(found.subject()); // a malformed key is reported before a wrong method
         }
-        if (!route.takesRest() && found.rest().contains(":")) {
+        if (!route.takesRest() && found.parameters().stream().anyMatch(parameter -> parameter.contains(":"))) {
             throw Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no such verb behind " + route.template() + ".");
         }
         if (request.method().equals("OPTIONS")) {
-            return new Handling.Waiting((asked, rest) ->
-                    Cors.preflight(asked, Answer.of(204).header("Allow", route.allow()), route.allow()));
+            return Cors.preflight(request, Answer.of(204).header("Allow", route.allow()), route.allow());
         }
         throw Problem.of(ProblemType.METHOD_NOT_ALLOWED, route.template() + " takes " + route.allow() + ".")
                 .withHeader("Allow", route.allow());

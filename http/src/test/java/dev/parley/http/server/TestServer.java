@@ -203,9 +203,10 @@ public final class TestServer implements AutoCloseable {
         ProblemAnswers problems = new ProblemAnswers("n1");
         var dispatcher = new RequestDispatcher(
                 access(node), protocols, cors, replica, node.facts(), problems, meters, nanos, Runnable::run);
+        RoutePaths paths = new RoutePaths(protocols.routes());
         return request -> {
             CompletableFuture<Answer> answer = new CompletableFuture<>();
-            dispatcher.begin(request, new Recording(answer)).run();
+            paths.serve(request, dispatcher.begin(request, new Recording(answer)));
             return answer.join();
         };
     }

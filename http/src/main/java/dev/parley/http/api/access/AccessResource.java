@@ -32,6 +32,7 @@ import dev.parley.store.view.Access.Family;
 import dev.parley.store.view.Access.Mode;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Processes;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,31 +64,29 @@ public final class AccessResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/access", MODE_RIGHTS, AuditClass.ACCESS)
-                        .on("GET", this::state)
-                        .on("PUT", this::setMode),
+                        .get(this::state)
+                        .put(this::setMode),
                 Route.replicated("/v1/access/check", RouteRights.ANY_USER, AuditClass.ACCESS)
-                        .on("GET", this::check),
+                        .get(this::check),
                 Route.local("/v1/access/report", LIST_RIGHTS, AuditClass.ACCESS)
-                        .on("GET", this::report)
-                        .on("DELETE", this::forgetReport),
+                        .get(this::report)
+                        .delete(this::forgetReport),
                 Route.replicated("/v1/access/users", LIST_RIGHTS, AuditClass.ACCESS)
-                        .on("GET", (request, rest) -> list(request, Family.USER)),
+                        .get(ctx -> list(ApiRequest.of(ctx), Family.USER)),
                 Route.replicated("/v1/access/roles", LIST_RIGHTS, AuditClass.ACCESS)
-                        .on("GET", (request, rest) -> list(request, Family.ROLE)),
+                        .get(ctx -> list(ApiRequest.of(ctx), Family.ROLE)),
                 Route.conditional("/v1/access/users/<name>", USER_RIGHTS, AuditClass.ACCESS)
-                        .on("GET", (request, rest) -> get(request, Family.USER, rest))
-                        .on("PUT", this::putUser)
-                        .on(
-                                "DELETE",
-                                (request, rest) ->
-                                        delete(request, new AccessCommand.DeleteUser(UserFields.nameInPath(rest)))),
+                        .get(ctx -> get(ctx, Family.USER))
+                        .put(this::putUser)
+                        .delete(ctx -> delete(
+                                ApiRequest.of(ctx),
+                                new AccessCommand.DeleteUser(UserFields.nameInPath(ctx.pathParam("name"))))),
                 Route.conditional("/v1/access/roles/<name>", ROLE_RIGHTS, AuditClass.ACCESS)
-                        .on("GET", (request, rest) -> get(request, Family.ROLE, rest))
-                        .on("PUT", this::putRole)
-                        .on(
-                                "DELETE",
-                                (request, rest) ->
-                                        delete(request, new AccessCommand.DeleteRole(ResourceNames.ofPath(rest)))));
+                        .get(ctx -> get(ctx, Family.ROLE))
+                        .put(this::putRole)
+                        .delete(ctx -> delete(
+                                ApiRequest.of(ctx),
+                                new AccessCommand.DeleteRole(ResourceNames.ofPath(ctx.pathParam("name"))))));
     }
 
     private Answer delete(ApiRequest request, AccessCommand command) {
@@ -107,7 +106,8 @@ public final class AccessResource implements Resource {
 
     // -- the mode ---------------------------------------------------------------------------------------------------
 
-    private Answer state(ApiRequest request, String rest) {
+    private Answer state(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             JsonWriter json = new JsonWriter(128);
             json.object().name("mode").text(text(Access.state(read.view()).mode()));
@@ -120,7 +120,8 @@ public final class AccessResource implements Resource {
         return mode.name().toLowerCase(Locale.ROOT);
     }
 
-    private Answer setMode(ApiRequest request, String rest) {
+    private Answer setMode(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         return write(request, body -> {
             String wanted = body.only(List.of("mode")).requiredText("mode");
             Mode mode = Stream.of(Mode.values())
@@ -131,7 +132,8 @@ public final class AccessResource implements Resource {
         });
     }
 
-    private Answer report(ApiRequest request, String rest) {
+    private Answer report(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("refusals").array();
@@ -163,7 +165,8 @@ public final class AccessResource implements Resource {
         }
     }
 
-    private Answer forgetReport(ApiRequest request, String rest) {
+    private Answer forgetReport(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         access.forgetObserved();
         return Answer.of(204);
@@ -171,7 +174,8 @@ public final class AccessResource implements Resource {
 
     // -- who may what -----------------------------------------------------------------------------------------------
 
-    private Answer check(ApiRequest request, String rest) {
+    private Answer check(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         List<String> known = new ArrayList<>(ReadLevel.NEWEST);
         known.addAll(List.of("user", "permission"));
         var params = request.params(known);
@@ -210,8 +214,10 @@ public final class AccessResource implements Resource {
         }
     }
 
-    private Answer get(ApiRequest request, Family family, String rest) {
-        String name = family == Family.USER ? UserFields.nameInPath(rest) : ResourceNames.ofPath(rest);
+    private Answer get(Context ctx, Family family) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String sent = ctx.pathParam("name");
+        String name = family == Family.USER ? UserFields.nameInPath(sent) : ResourceNames.ofPath(sent);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Access.Entry entry = Access.find(read.view(), family, name, read.revision())
                     .orElseThrow(() -> read.mark(AccessAnswers.unknown(family.text(), name)));
@@ -221,8 +227,9 @@ public final class AccessResource implements Resource {
         }
     }
 
-    private Answer putUser(ApiRequest request, String rest) {
-        String name = UserFields.nameInPath(rest);
+    private Answer putUser(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String name = UserFields.nameInPath(ctx.pathParam("name"));
         return write(request, body -> {
             body.only(List.of("roles", "password"));
             List<String> roles = UserFields.roles(body);
@@ -231,8 +238,9 @@ public final class AccessResource implements Resource {
         });
     }
 
-    private Answer putRole(ApiRequest request, String rest) {
-        String name = ResourceNames.ofPath(rest);
+    private Answer putRole(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String name = ResourceNames.ofPath(ctx.pathParam("name"));
         return write(request, body -> {
             List<String> texts =
                     body.only(List.of("permissions")).texts("permissions", Limits.PERMISSIONS_PER_ROLE_MAX);

@@ -7,6 +7,7 @@ import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import io.javalin.http.Context;
 import java.util.List;
 
 /** {@code /v1/access/tickets}: for pages that open a stream whose request can have no header. */
@@ -20,10 +21,11 @@ public final class TicketResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/access/tickets", RouteRights.ANY_USER, AuditClass.ACCESS)
-                .on("POST", this::make));
+                .post(this::make));
     }
 
-    private Answer make(ApiRequest request, String rest) {
+    private Answer make(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         JsonWriter json = new JsonWriter(128);
         json.object().name("ticket").text(access.ticketFor(request));

@@ -27,6 +27,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,13 +48,14 @@ public final class TokenResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/access/tokens", RouteRights.ANY_USER, AuditClass.ACCESS)
-                        .on("GET", this::list)
-                        .on("POST", this::make),
+                        .get(this::list)
+                        .post(this::make),
                 Route.replicated("/v1/access/tokens/<id>", RouteRights.ANY_USER, AuditClass.ACCESS)
-                        .on("DELETE", this::delete));
+                        .delete(this::delete));
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Caller caller = request.caller();
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
@@ -69,7 +71,8 @@ public final class TokenResource implements Resource {
         }
     }
 
-    private Answer make(ApiRequest request, String rest) {
+    private Answer make(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         if (request.hasHeader("Idempotency-Key")) {
             throw Problem.header("Idempotency-Key", "A token is told once, so its request cannot be repeated.");
@@ -122,9 +125,10 @@ public final class TokenResource implements Resource {
                 .orElseThrow(() -> Problem.field("/ttl", "ttl must be a whole number and a unit, from 1s to 87600h."));
     }
 
-    private Answer delete(ApiRequest request, String rest) {
+    private Answer delete(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
-        var command = new AccessCommand.DeleteToken(ResourceNames.ofPath(rest));
+        var command = new AccessCommand.DeleteToken(ResourceNames.ofPath(ctx.pathParam("id")));
         return WriteHeaders.of(request).write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }
 }

@@ -41,7 +41,7 @@ public final class EventsResource implements Resource {
     public List<Route> routes() {
         return List.of(Route.local("/v1/events", RouteRights.CLUSTER, AuditClass.CONTROL)
                 .withEvents()
-                .on("GET", this::get));
+                .direct("GET", this::get));
     }
 
     private Answer get(ApiRequest request, String rest) {

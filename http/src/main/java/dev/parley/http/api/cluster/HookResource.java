@@ -34,6 +34,7 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Hooks.Hook;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,14 +63,15 @@ public final class HookResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.replicated("/v1/hooks", LIST_RIGHTS, AuditClass.CONTROL).on("GET", this::list),
+                Route.replicated("/v1/hooks", LIST_RIGHTS, AuditClass.CONTROL).get(this::list),
                 Route.conditional("/v1/hooks/<id>", HOOK_RIGHTS, AuditClass.CONTROL)
-                        .on("GET", this::get)
-                        .on("PUT", this::put)
-                        .on("DELETE", this::delete));
+                        .get(this::get)
+                        .put(this::put)
+                        .delete(this::delete));
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(512);
@@ -81,8 +83,9 @@ public final class HookResource implements Resource {
         }
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        String id = ResourceNames.ofPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = ResourceNames.ofPath(ctx.pathParam("id"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
         try (OpenRead read = level.open(request.replica())) {
@@ -108,8 +111,9 @@ public final class HookResource implements Resource {
         }
     }
 
-    private Answer put(ApiRequest request, String rest) {
-        String id = ResourceNames.ofPath(rest);
+    private Answer put(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = ResourceNames.ofPath(ctx.pathParam("id"));
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -165,8 +169,10 @@ public final class HookResource implements Resource {
         });
     }
 
-    private Answer delete(ApiRequest request, String rest) {
-        Command command = Conditions.of(request).before(new HookCommand.DeleteHook(ResourceNames.ofPath(rest)));
+    private Answer delete(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Command command =
+                Conditions.of(request).before(new HookCommand.DeleteHook(ResourceNames.ofPath(ctx.pathParam("id"))));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);

@@ -18,6 +18,7 @@ import dev.parley.http.message.Times;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.view.Leadership;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +36,13 @@ public final class LeaderResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/leader", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::get),
+                        .get(this::get),
                 Route.replicated("/v1/leader:resign", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("POST", this::resign));
+                        .post(this::resign));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Optional<Leadership> found = Leadership.in(read.view());
             if (found.isEmpty()) {
@@ -59,7 +61,8 @@ public final class LeaderResource implements Resource {
         return Problem.of(ProblemType.NO_LEADER, "Nobody leads at the moment; reads and writes need no leader.");
     }
 
-    private Answer resign(ApiRequest request, String rest) {
+    private Answer resign(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         long epoch;

@@ -40,7 +40,7 @@ public final class LinkResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.local(PATH, RouteRights.NODES, AuditClass.NONE).on("GET", this::open));
+        return List.of(Route.local(PATH, RouteRights.NODES, AuditClass.NONE).direct("GET", this::open));
     }
 
     private Answer open(ApiRequest request, String rest) {

@@ -7,6 +7,7 @@ import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import io.javalin.http.Context;
 import java.util.List;
 
 /** {@code /v1/load}: what this node had to do during the last hour, and the room that it has. */
@@ -24,10 +25,11 @@ public final class LoadResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.local("/v1/load", RouteRights.CLUSTER, AuditClass.CONTROL).on("GET", this::get));
+                Route.local("/v1/load", RouteRights.CLUSTER, AuditClass.CONTROL).get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         JsonWriter json = new JsonWriter(16 << 10);
         json.object().name("node").text(node);

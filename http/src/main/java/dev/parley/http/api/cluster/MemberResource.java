@@ -31,6 +31,7 @@ import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Members.Member;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,15 +63,16 @@ public final class MemberResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/members", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::list),
+                        .get(this::list),
                 Route.replicated("/v1/members/self:drain", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("POST", this::drain),
+                        .post(this::drain),
                 Route.replicated("/v1/members/<id>", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::get)
-                        .on("DELETE", this::remove));
+                        .get(this::get)
+                        .delete(this::remove));
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(LIST_PARAMETERS);
         boolean all = params.flag("all");
         Optional<VoterCount> voters = facts.voters().count();
@@ -87,8 +89,9 @@ public final class MemberResource implements Resource {
         }
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        String id = id(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = id(ctx.pathParam("id"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             Optional<Member> member = Members.find(read.view(), id).filter(found -> isThere(read.view(), found.node()));
@@ -132,7 +135,8 @@ public final class MemberResource implements Resource {
     }
 
     /** Nothing new is to come to this node: it says that it leaves, and leads no more. What it has goes on. */
-    private Answer drain(ApiRequest request, String rest) {
+    private Answer drain(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         if (board.drain()) {
             String correlation = EventOrigins.correlation(request);
@@ -149,8 +153,9 @@ public final class MemberResource implements Resource {
                 202, new JsonWriter(32).object().name("state").text("leaving").end());
     }
 
-    private Answer remove(ApiRequest request, String rest) {
-        String id = id(rest);
+    private Answer remove(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = id(ctx.pathParam("id"));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         if (facts.alive().contains(id)) {

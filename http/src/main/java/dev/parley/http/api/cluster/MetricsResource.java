@@ -1,11 +1,11 @@
 package dev.parley.http.api.cluster;
 
-import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
+import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -25,10 +25,10 @@ public final class MetricsResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/metrics", isPublic ? RouteRights.PUBLIC : RouteRights.CLUSTER, AuditClass.NONE)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
         return Answer.of(200).body(TEXT, meters.scrape().getBytes(StandardCharsets.UTF_8));
     }
 }

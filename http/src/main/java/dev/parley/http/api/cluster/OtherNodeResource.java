@@ -18,6 +18,7 @@ import dev.parley.http.message.ResourceNames;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Members;
+import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -59,19 +60,20 @@ public final class OtherNodeResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.local("/v1/members/<id>/load", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", (request, node) -> answer(request, node, "/v1/load")),
+                        .get(ctx -> answer(ctx, "/v1/load")),
                 Route.local("/v1/members/<id>/scrub", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", (request, node) -> answer(request, node, "/v1/scrub"))
-                        .on("POST", (request, node) -> answer(request, node, "/v1/scrub")),
+                        .get(ctx -> answer(ctx, "/v1/scrub"))
+                        .post(ctx -> answer(ctx, "/v1/scrub")),
                 Route.local("/v1/members/<id>:drain", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("POST", (request, node) -> answer(request, node, "/v1/members/self:drain")));
+                        .post(ctx -> answer(ctx, "/v1/members/self:drain")));
     }
 
-    private Answer answer(ApiRequest request, String rawNode, String path) {
+    private Answer answer(Context ctx, String path) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
-        String node = ResourceNames.ofPath(rawNode);
+        String node = ResourceNames.ofPath(ctx.pathParam("id"));
         if (node.equals(self)) {
-            return handler(request.method(), path).answer(request, "");
+            return handler(request.method(), path).handle(ctx);
         }
         return ask(request, node, urlOf(node) + path);
     }
@@ -79,7 +81,7 @@ public final class OtherNodeResource implements Resource {
     private Route.Handler handler(String method, String path) {
         for (Route route : here) {
             if (route.template().equals(path)
-                    && route.handlers().get(method) instanceof Handling.Waiting(var handler)) {
+                    && route.handlers().get(method) instanceof Handling.Ordinary(var handler)) {
                 return handler;
             }
         }

@@ -10,6 +10,7 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
+import io.javalin.http.Context;
 import java.util.List;
 
 /** {@code /v1/queue}: whether this node holds events back. */
@@ -27,10 +28,11 @@ public final class QueueResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/queue", RouteRights.CLUSTER, AuditClass.CONTROL)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         EventLog.Level level = events.level();
         JsonWriter json = new JsonWriter(96);

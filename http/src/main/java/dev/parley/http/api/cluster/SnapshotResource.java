@@ -10,6 +10,7 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import io.javalin.http.Context;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
@@ -30,13 +31,14 @@ public final class SnapshotResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.local(PATH, RouteRights.NODES, AuditClass.NONE).on("POST", this::offer),
+                Route.local(PATH, RouteRights.NODES, AuditClass.NONE).post(this::offer),
                 Route.local(PATH + "/<id>", RouteRights.NODES, AuditClass.NONE)
-                        .on("GET", this::read)
-                        .on("DELETE", this::release));
+                        .get(this::read)
+                        .delete(this::release));
     }
 
-    private Answer offer(ApiRequest request, String rest) {
+    private Answer offer(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         InternalResource.requireSecret(request, internal);
         Params params = request.params(List.of("log", "above"));
         UUID log = params.text("log")
@@ -63,7 +65,9 @@ public final class SnapshotResource implements Resource {
         }
     }
 
-    private Answer read(ApiRequest request, String id) {
+    private Answer read(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = ctx.pathParam("id");
         InternalResource.requireSecret(request, internal);
         Params params = request.params(List.of("file", "from"));
         String file = params.text("file").orElseThrow(() -> Problem.parameter("file", "file must name a file."));
@@ -74,7 +78,9 @@ public final class SnapshotResource implements Resource {
         return Answer.of(200).body("application/octet-stream", part);
     }
 
-    private Answer release(ApiRequest request, String id) {
+    private Answer release(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = ctx.pathParam("id");
         InternalResource.requireSecret(request, internal);
         request.params(List.of());
         internal.snapshots().release(id);

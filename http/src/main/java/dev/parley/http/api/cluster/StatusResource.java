@@ -14,6 +14,7 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.replica.Replica.Status;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -39,19 +40,21 @@ public final class StatusResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.local("/livez", RouteRights.PUBLIC, AuditClass.NONE).on("GET", this::alive),
-                Route.local("/readyz", RouteRights.PUBLIC, AuditClass.NONE).on("GET", this::ready),
+                Route.local("/livez", RouteRights.PUBLIC, AuditClass.NONE).get(this::alive),
+                Route.local("/readyz", RouteRights.PUBLIC, AuditClass.NONE).get(this::ready),
                 Route.local("/v1/status", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::status));
+                        .get(this::status));
     }
 
-    private Answer alive(ApiRequest request, String rest) {
+    private Answer alive(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of(), IGNORED_BY_PROBES);
         return Answer.json(
                 200, new JsonWriter(16).object().name("alive").bool(true).end());
     }
 
-    private Answer ready(ApiRequest request, String rest) {
+    private Answer ready(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(List.of("consistency"), IGNORED_BY_PROBES);
         boolean stale = ReadLevel.of(params).stale();
         Status status = request.replica().status();
@@ -103,7 +106,8 @@ public final class StatusResource implements Resource {
                 : "The store is broken: " + status.problem() + ".";
     }
 
-    private Answer status(ApiRequest request, String rest) {
+    private Answer status(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         Status status = request.replica().status();
         NodeFacts.ZooKeeper zookeeper = facts.zookeeper();

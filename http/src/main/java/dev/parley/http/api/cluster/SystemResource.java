@@ -13,6 +13,7 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Members;
+import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,12 +33,13 @@ public final class SystemResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.local("/v1/system", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::system),
+                        .get(this::system),
                 Route.local("/v1/health", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::health));
+                        .get(this::health));
     }
 
-    private Answer system(ApiRequest request, String rest) {
+    private Answer system(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         Subsystems now = board.subsystems();
         JsonWriter json = new JsonWriter(256);
@@ -59,7 +61,8 @@ public final class SystemResource implements Resource {
      * {@code critical} when writes through this node are refused, {@code degraded} when a member or a voter is not well, or when they wait, as they do
      * for a second when another node's ZooKeeper has to lead.
      */
-    private Answer health(ApiRequest request, String rest) {
+    private Answer health(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         Map<String, String> nodes = new TreeMap<>();
         request.replica().view().ifPresent(view -> {

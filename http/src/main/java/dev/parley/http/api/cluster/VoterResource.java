@@ -18,6 +18,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Members;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,24 +38,27 @@ public final class VoterResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.local("/v1/members/<id>:promote", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("POST", this::promote),
+                        .post(this::promote),
                 Route.local("/v1/members/<id>:demote", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("POST", this::demote),
+                        .post(this::demote),
                 Route.local("/v1/members/<id>:replace", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("POST", this::replace));
+                        .post(this::replace));
     }
 
-    private Answer promote(ApiRequest request, String rest) {
-        return answer(request, request.params(TIMEOUT), VoterChange.promote(MemberResource.id(rest)));
+    private Answer promote(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        return answer(request, request.params(TIMEOUT), VoterChange.promote(MemberResource.id(ctx.pathParam("id"))));
     }
 
-    private Answer demote(ApiRequest request, String rest) {
-        return answer(request, request.params(TIMEOUT), VoterChange.demote(MemberResource.id(rest)));
+    private Answer demote(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        return answer(request, request.params(TIMEOUT), VoterChange.demote(MemberResource.id(ctx.pathParam("id"))));
     }
 
-    private Answer replace(ApiRequest request, String rest) {
+    private Answer replace(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(List.of("by", "timeout"));
-        String former = MemberResource.id(rest);
+        String former = MemberResource.id(ctx.pathParam("id"));
         String successor = params.text("by")
                 .filter(node -> MemberResource.NAME.matcher(node).matches() && !node.equals(former))
                 .orElseThrow(() -> Problem.parameter("by", "by must be the id of another member."));

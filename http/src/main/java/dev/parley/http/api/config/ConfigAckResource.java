@@ -34,6 +34,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigAck;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,13 +60,14 @@ public final class ConfigAckResource implements Resource {
                         "/v1/config-acks",
                         RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
                         AuditClass.DATA)
-                .on("GET", this::list)
-                .on("POST", this::report));
+                .get(this::list)
+                .post(this::report));
     }
 
     // -- reporting ------------------------------------------------------------------------------------------------
 
-    private Answer report(ApiRequest request, String rest) {
+    private Answer report(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -119,7 +121,8 @@ public final class ConfigAckResource implements Resource {
 
     // -- who runs what --------------------------------------------------------------------------------------------
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(GET_PARAMETERS);
         KeyRange range = params.text("client")
                 .map(client -> {

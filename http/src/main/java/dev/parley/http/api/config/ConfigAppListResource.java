@@ -20,6 +20,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,11 @@ public final class ConfigAppListResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/config-apps", ApplicationReads.RIGHTS, AuditClass.CONTROL)
-                .on("GET", this::list));
+                .get(this::list));
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Caller caller = request.caller();
             Map<String, List<String>> applications = new TreeMap<>();

@@ -16,6 +16,7 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
+import io.javalin.http.Context;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -35,11 +36,12 @@ public final class ConfigAppResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/config-apps/<application>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        String application = ResourceNames.ofPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String application = ResourceNames.ofPath(ctx.pathParam("application"));
         Params params = request.params(PARAMETERS);
         List<String> profiles = NameLists.profiles(
                 params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));

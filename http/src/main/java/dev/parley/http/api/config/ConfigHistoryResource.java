@@ -21,6 +21,7 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.ClusterState;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,10 +36,11 @@ public final class ConfigHistoryResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/config-history", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         List<String> known = new ArrayList<>(WatchedRange.CONFIG_PARAMETERS);
         known.addAll(List.of("limit", "before", "consistency", "min_revision", "timeout"));
         Params params = request.params(known);

@@ -20,6 +20,7 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,16 +41,17 @@ public final class ConfigListResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/config", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
-                        .on("GET", this::list),
+                        .get(this::list),
                 Route.replicated("/v1/config-diff", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
-                        .on("GET", this::diff));
+                        .get(this::diff));
     }
 
     private static KeyRange prefix(Params params) {
         return KeyRange.prefix(params.bound("prefix").orElse(Bytes.EMPTY));
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         List<String> known = new ArrayList<>(ReadLevel.PARAMETERS);
         known.addAll(List.of("prefix", "as", "relative", ConfigClients.PARAMETER));
         Params params = request.params(known);
@@ -99,7 +101,8 @@ public final class ConfigListResource implements Resource {
 
     // -- differences ----------------------------------------------------------------------------------------------
 
-    private Answer diff(ApiRequest request, String rest) {
+    private Answer diff(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(List.of("prefix", "from", "to", "consistency", "min_revision", "timeout"));
         KeyRange range = prefix(params);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {

@@ -22,6 +22,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
+import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,12 +35,13 @@ public final class ConfigProposalResource implements Resource {
                         "/v1/config-proposals/<id>",
                         RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
                         AuditClass.CONTROL)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
-        long id = Numbers.parse(rest).orElse(Numbers.MAX);
+        long id = Numbers.parse(ctx.pathParam("id")).orElse(Numbers.MAX);
         try (OpenRead read = level.open(request.replica())) {
             // A refusal would tell of paths that the caller may not read.
             Optional<ConfigProposal> proposal = ConfigProposals.recall(read.view(), id)

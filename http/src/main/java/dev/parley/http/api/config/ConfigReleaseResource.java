@@ -31,6 +31,7 @@ import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,12 +55,13 @@ public final class ConfigReleaseResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.conditional("/v1/config-releases", ConfigChanges.RIGHTS, AuditClass.CONTROL)
-                        .on("POST", this::release),
+                        .post(this::release),
                 Route.conditional("/v1/config-rollbacks", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
-                        .on("POST", this::rollBack));
+                        .post(this::rollBack));
     }
 
-    private Answer release(ApiRequest request, String rest) {
+    private Answer release(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(RELEASE_PARAMETERS);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -106,7 +108,8 @@ public final class ConfigReleaseResource implements Resource {
         }
     }
 
-    private Answer rollBack(ApiRequest request, String rest) {
+    private Answer rollBack(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(ConfigResource.WRITE_PARAMETERS);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);

@@ -36,6 +36,7 @@ import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigEntry;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,13 +54,12 @@ public final class ConfigResource implements Resource {
     /** Of one path; several have their comment in the body. */
     private static final List<String> PATH_PARAMETERS = List.of("quorum", "applied", "timeout", "comment");
 
-    private final Replica replica;
     private final ConfigChanges changes;
     private final LongPoll longPoll;
     private final ConfigClients clients;
 
-    public ConfigResource(Replica replica, ConfigChanges changes, LongPoll longPoll, ConfigClients clients) {
-        this.replica = replica;
+    public ConfigResource(ConfigChanges changes, LongPoll longPoll, ConfigClients clients) {
+
         this.changes = changes;
         this.longPoll = longPoll;
         this.clients = clients;
@@ -68,15 +68,16 @@ public final class ConfigResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.conditional("/v1/config/<path>", RouteRights.key(AccessKind.CONFIG), AuditClass.CONTROL)
-                .on("GET", this::get)
-                .on("PUT", this::put)
-                .on("DELETE", this::delete));
+                .get(this::get)
+                .put(this::put)
+                .delete(this::delete));
     }
 
     // -- reading --------------------------------------------------------------------------------------------------
 
-    private Answer get(ApiRequest request, String rest) {
-        Key path = PathKeys.ofPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Key path = PathKeys.ofPath(ctx.pathParam("path"));
         Params params = request.params(READ_PARAMETERS);
         ReadLevel level = ReadLevel.of(params);
         Replica seen = clients.seenBy(request, params, request.replica());
@@ -109,8 +110,9 @@ public final class ConfigResource implements Resource {
 
     // -- writing --------------------------------------------------------------------------------------------------
 
-    private Answer put(ApiRequest request, String rest) {
-        Key path = PathKeys.ofPath(rest);
+    private Answer put(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Key path = PathKeys.ofPath(ctx.pathParam("path"));
         Params params = request.params(PATH_PARAMETERS);
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -123,7 +125,7 @@ public final class ConfigResource implements Resource {
         body.object().name("path").utf8(path.bytes().unsafeArray());
         body.name("value").json(json.unsafeArray());
         describe(body, agreed);
-        int status = agreed.committed().pending().isEmpty() ? isNew(path, agreed) ? 201 : 200 : 202;
+        int status = agreed.committed().pending().isEmpty() ? isNew(request.replica(), path, agreed) ? 201 : 200 : 202;
         Answer answer = answer(status, body, agreed).etag(agreed.committed().revision());
         return status == 201
                 ? answer.header(
@@ -132,8 +134,9 @@ public final class ConfigResource implements Resource {
                 : answer;
     }
 
-    private Answer delete(ApiRequest request, String rest) {
-        Key path = PathKeys.ofPath(rest);
+    private Answer delete(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Key path = PathKeys.ofPath(ctx.pathParam("path"));
         Params params = request.params(PATH_PARAMETERS);
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -148,7 +151,8 @@ public final class ConfigResource implements Resource {
         }
         Answer answer = Answer.of(204).revision(agreed.committed().revision());
         mark(answer, agreed);
-        return answer.header("Parley-Deleted", changed(path, agreed).isPresent() ? 1 : 0);
+        return answer.header(
+                "Parley-Deleted", changed(request.replica(), path, agreed).isPresent() ? 1 : 0);
     }
 
     static String comment(Params params) {
@@ -160,7 +164,7 @@ public final class ConfigResource implements Resource {
     }
 
     /** What the commit made of the path; empty when it left it as it was. */
-    private Optional<Version> changed(Key path, Agreed agreed) {
+    private Optional<Version> changed(Replica replica, Key path, Agreed agreed) {
         Optional<StateView> view = replica.view();
         if (view.isEmpty()) {
             return Optional.empty();
@@ -172,8 +176,8 @@ public final class ConfigResource implements Resource {
         }
     }
 
-    private boolean isNew(Key path, Agreed agreed) {
-        return changed(path, agreed)
+    private boolean isNew(Replica replica, Key path, Agreed agreed) {
+        return changed(replica, path, agreed)
                 .filter(version -> version instanceof Version.Live live && live.version() == 1)
                 .isPresent();
     }

@@ -31,6 +31,7 @@ import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Said;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,34 +54,35 @@ public final class ConfigRolloutResource implements Resource {
                                 "/v1/config-rollouts/<id>:pause",
                                 RouteRights.some(AccessKind.CONFIG),
                                 AuditClass.CONTROL)
-                        .on("POST", steer(Wish.PAUSE)),
+                        .post(ctx -> steer(ctx, Wish.PAUSE)),
                 Route.replicated(
                                 "/v1/config-rollouts/<id>:continue",
                                 RouteRights.some(AccessKind.CONFIG),
                                 AuditClass.CONTROL)
-                        .on("POST", steer(Wish.CONTINUE)),
+                        .post(ctx -> steer(ctx, Wish.CONTINUE)),
                 Route.replicated(
                                 "/v1/config-rollouts/<id>:finish",
                                 RouteRights.some(AccessKind.CONFIG),
                                 AuditClass.CONTROL)
-                        .on("POST", steer(Wish.FINISH)),
+                        .post(ctx -> steer(ctx, Wish.FINISH)),
                 Route.replicated(
                                 "/v1/config-rollouts/<id>:abort",
                                 RouteRights.some(AccessKind.CONFIG),
                                 AuditClass.CONTROL)
-                        .on("POST", steer(Wish.ABORT)),
+                        .post(ctx -> steer(ctx, Wish.ABORT)),
                 Route.replicated("/v1/config-rollouts/<id>", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
-                        .on("GET", this::get),
+                        .get(this::get),
                 Route.conditional("/v1/config-rollouts", ConfigChanges.RIGHTS, AuditClass.CONTROL)
-                        .on("GET", this::list)
-                        .on("POST", this::begin));
+                        .get(this::list)
+                        .post(this::begin));
     }
 
     // -- beginning ------------------------------------------------------------------------------------------------
 
     private record Begin(ReleaseBody release, RolloutPlan plan) {}
 
-    private Answer begin(ApiRequest request, String rest) {
+    private Answer begin(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(List.of("quorum", "timeout", ConfigChanges.DRY_RUN));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -112,29 +114,28 @@ public final class ConfigRolloutResource implements Resource {
 
     // -- steering -------------------------------------------------------------------------------------------------
 
-    private Route.Handler steer(Wish wish) {
-        return (request, rest) -> {
-            Params params = request.params(List.of("comment", "timeout"));
-            SteerRollout steer =
-                    new SteerRollout(Numbers.parse(rest).orElse(Numbers.MAX), wish, ConfigResource.comment(params));
-            WriteHeaders companions = WriteHeaders.of(request);
-            Result result =
-                    request.replica().submit(companions.submission(steer, request, Bytes.EMPTY), params.timeout());
-            if (result instanceof Result.Decided(Outcome.Denied denied, long at)) {
-                try (OpenRead read = newest(request, at, params)) {
-                    find(
-                            request.caller(),
-                            read,
-                            rest); // throws when the refusal would tell of paths that the caller may not read
-                }
+    private Answer steer(Context ctx, Wish wish) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = ctx.pathParam("id");
+        Params params = request.params(List.of("comment", "timeout"));
+        SteerRollout steer =
+                new SteerRollout(Numbers.parse(id).orElse(Numbers.MAX), wish, ConfigResource.comment(params));
+        WriteHeaders companions = WriteHeaders.of(request);
+        Result result = request.replica().submit(companions.submission(steer, request, Bytes.EMPTY), params.timeout());
+        if (result instanceof Result.Decided(Outcome.Denied denied, long at)) {
+            try (OpenRead read = newest(request, at, params)) {
+                find(
+                        request.caller(),
+                        read,
+                        id); // throws when the refusal would tell of paths that the caller may not read
             }
-            Outcomes.answer(result, Outcomes.Asked.of(steer)); // throws when it is refused
-            long revision = result instanceof Result.Decided decided ? decided.revision() : 0;
-            try (OpenRead read = newest(request, revision, params)) {
-                Answer answer = Answer.json(200, changed(request.caller(), read, rest, params));
-                return marked(answer.revision(read.revision()), result);
-            }
-        };
+        }
+        Outcomes.answer(result, Outcomes.Asked.of(steer)); // throws when it is refused
+        long revision = result instanceof Result.Decided decided ? decided.revision() : 0;
+        try (OpenRead read = newest(request, revision, params)) {
+            Answer answer = Answer.json(200, changed(request.caller(), read, id, params));
+            return marked(answer.revision(read.revision()), result);
+        }
     }
 
     // -- reading --------------------------------------------------------------------------------------------------
@@ -167,12 +168,14 @@ public final class ConfigRolloutResource implements Resource {
                         Outcomes.problem(new Outcome.RolloutUnknown(number), read.revision(), Outcomes.Asked.NOTHING)));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         List<String> known = new ArrayList<>(ReadLevel.NEWEST);
         known.addAll(List.of("status", "limit"));
         Params params = request.params(known);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            return read.mark(Answer.json(200, details(read, find(request.caller(), read, rest), params)));
+            return read.mark(
+                    Answer.json(200, details(read, find(request.caller(), read, ctx.pathParam("id")), params)));
         }
     }
 
@@ -206,7 +209,8 @@ public final class ConfigRolloutResource implements Resource {
         throw Problem.parameter("status", "status must be applied, rejected or silent.");
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);

@@ -34,6 +34,7 @@ import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigSchemas;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,14 +65,15 @@ public final class ConfigSchemaResource implements Resource {
                                 "/v1/config-schemas",
                                 RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
                                 AuditClass.CONTROL)
-                        .on("GET", this::list),
+                        .get(this::list),
                 Route.conditional("/v1/config-schemas/<prefix>", PREFIX_RIGHTS, AuditClass.CONTROL)
-                        .on("GET", this::get)
-                        .on("PUT", this::put)
-                        .on("DELETE", this::delete));
+                        .get(this::get)
+                        .put(this::put)
+                        .delete(this::delete));
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(512);
@@ -94,8 +96,9 @@ public final class ConfigSchemaResource implements Resource {
         }
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        Key prefix = PathKeys.ofPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Key prefix = PathKeys.ofPath(ctx.pathParam("prefix"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
         try (OpenRead read = level.open(request.replica())) {
@@ -112,8 +115,9 @@ public final class ConfigSchemaResource implements Resource {
     }
 
     /** Judged here, stored only if what was judged is still what is there; otherwise judged again. */
-    private Answer put(ApiRequest request, String rest) {
-        Key prefix = PathKeys.ofPath(rest);
+    private Answer put(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Key prefix = PathKeys.ofPath(ctx.pathParam("prefix"));
         Params params = request.params(List.of("force", "timeout"));
         boolean force = params.flag("force");
         long deadline = nanos.getAsLong() + params.timeout().toNanos();
@@ -168,8 +172,9 @@ public final class ConfigSchemaResource implements Resource {
         }
     }
 
-    private Answer delete(ApiRequest request, String rest) {
-        Key prefix = PathKeys.ofPath(rest);
+    private Answer delete(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Key prefix = PathKeys.ofPath(ctx.pathParam("prefix"));
         Duration timeout = request.onlyTimeout();
         Command command = Conditions.of(request).before(new ConfigCommand.DeleteSchema(prefix));
         WriteHeaders companions = WriteHeaders.of(request);

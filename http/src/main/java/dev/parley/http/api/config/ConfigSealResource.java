@@ -25,6 +25,7 @@ import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,10 +50,11 @@ public final class ConfigSealResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/config-seals", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
-                .on("POST", this::seal));
+                .post(this::seal));
     }
 
-    private Answer seal(ApiRequest request, String rest) {
+    private Answer seal(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         Secret secret = parse(request);
         request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(secret.layer()))));

@@ -10,6 +10,7 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
+import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,11 +34,10 @@ public final class ConsoleResource implements Resource {
         return List.of(
                 Route.local("/", RouteRights.PUBLIC, AuditClass.CONTROL)
                         .onlyFor(ConsoleResource::isWantedBy)
-                        .on("GET", (request, rest) -> toConsole()),
-                Route.local("/console", RouteRights.PUBLIC, AuditClass.CONTROL)
-                        .on("GET", (request, rest) -> toConsole()),
+                        .get(ctx -> toConsole()),
+                Route.local("/console", RouteRights.PUBLIC, AuditClass.CONTROL).get(ctx -> toConsole()),
                 Route.local("/console/<path>", RouteRights.PUBLIC, AuditClass.CONTROL)
-                        .on("GET", this::get));
+                        .get(this::get));
     }
 
     /**
@@ -53,7 +53,9 @@ public final class ConsoleResource implements Resource {
         return Answer.of(302).header("Location", "console/").header("Vary", "Accept");
     }
 
-    private Answer get(ApiRequest request, String path) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String path = ctx.pathParam("path");
         String name = VIEW.matcher(path).matches() ? "index.html" : path;
         return file(name)
                 .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROUTE, "The console has no file " + path + "."))

@@ -47,8 +47,8 @@ public final class ChannelResource implements Resource {
     public List<Route> routes() {
         return List.of(Route.local("/v1/channels/<id>/messages", RouteRights.named(AccessKind.CHANNEL), AuditClass.DATA)
                 .withEvents()
-                .on("POST", this::publish)
-                .on("GET", this::get));
+                .direct("POST", this::publish)
+                .direct("GET", this::get));
     }
 
     private Answer publish(ApiRequest request, String rest) {

@@ -7,6 +7,7 @@ import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.store.merkle.Sha256;
+import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,10 +47,11 @@ public final class ChatPage implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.local("/chat", RouteRights.PUBLIC, AuditClass.CONTROL).on("GET", this::get));
+                Route.local("/chat", RouteRights.PUBLIC, AuditClass.CONTROL).get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of("room", "user"));
         return Answer.of(200)
                 .header("Content-Security-Policy", policy)

@@ -21,6 +21,7 @@ import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.data.Limits;
+import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -50,20 +51,21 @@ public final class ChatResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.local("/v1/chat/rooms", RouteRights.some(AccessKind.CHAT), AuditClass.DATA)
-                        .on("GET", this::rooms),
+                        .get(this::rooms),
                 Route.local("/v1/chat/rooms/<id>/messages", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
-                        .on("GET", this::messages)
-                        .on("POST", this::post),
+                        .get(this::messages)
+                        .post(this::post),
                 Route.local("/v1/chat/rooms/<id>/events", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
                         .withEvents()
-                        .on("GET", this::events),
+                        .direct("GET", this::events),
                 Route.local("/v1/chat/rooms/<id>/presence", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
-                        .on("GET", this::presence),
+                        .get(this::presence),
                 Route.local("/v1/chat/rooms/<id>/ws", RouteRights.named(AccessKind.CHAT), AuditClass.DATA)
-                        .on("GET", this::socket));
+                        .direct("GET", this::socket));
     }
 
-    private Answer rooms(ApiRequest request, String rest) {
+    private Answer rooms(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("rooms").array();
@@ -75,8 +77,9 @@ public final class ChatResource implements Resource {
         return Answer.json(200, json.end());
     }
 
-    private Answer messages(ApiRequest request, String rest) {
-        String room = ResourceNames.ofPath(rest);
+    private Answer messages(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String room = ResourceNames.ofPath(ctx.pathParam("id"));
         Params params = request.params(List.of("limit", "before", "after"));
         int limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX)
                 .orElse((long) LIMIT_DEFAULT)
@@ -116,8 +119,9 @@ public final class ChatResource implements Resource {
         }
     }
 
-    private Answer post(ApiRequest request, String rest) {
-        String room = ResourceNames.ofPath(rest);
+    private Answer post(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String room = ResourceNames.ofPath(ctx.pathParam("id"));
         Params params = request.params(List.of("acks", "timeout"));
         Chat.Acks acks = acks(params);
         Duration timeout = params.timeout();
@@ -146,8 +150,9 @@ public final class ChatResource implements Resource {
         };
     }
 
-    private Answer presence(ApiRequest request, String rest) {
-        String room = ResourceNames.ofPath(rest);
+    private Answer presence(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String room = ResourceNames.ofPath(ctx.pathParam("id"));
         request.params(List.of());
         JsonWriter json = new JsonWriter(1 << 10);
         json.object().name("room").text(room).name("users").array();

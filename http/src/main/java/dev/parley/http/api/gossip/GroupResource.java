@@ -25,6 +25,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Ownership;
+import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -59,26 +60,27 @@ public final class GroupResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.local("/v1/groups/<id>/members/<id>", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
-                        .on("PUT", this::keepAlive)
-                        .on("DELETE", this::leave),
+                        .put(this::keepAlive)
+                        .delete(this::leave),
                 Route.local("/v1/groups/<id>/events", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
                         .withEvents()
-                        .on("GET", this::events),
+                        .direct("GET", this::events),
                 Route.local("/v1/groups/<id>:broadcast", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
-                        .on("POST", this::broadcast),
+                        .post(this::broadcast),
                 Route.local("/v1/groups/<id>", RouteRights.named(AccessKind.GROUP), AuditClass.DATA)
-                        .on("GET", this::get));
+                        .get(this::get));
     }
 
     private record Place(String group, String member) {
-        static Place of(String rest) {
-            String[] segments = ResourceNames.segments(rest);
-            return new Place(ResourceNames.ofPath(segments[0]), ResourceNames.ofPath(segments[1]));
+        static Place of(Context ctx) {
+            return new Place(
+                    ResourceNames.ofPath(ctx.pathParam("group")), ResourceNames.ofPath(ctx.pathParam("member")));
         }
     }
 
-    private Answer keepAlive(ApiRequest request, String rest) {
-        Place place = Place.of(rest);
+    private Answer keepAlive(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Place place = Place.of(ctx);
         Duration ttl =
                 request.params(List.of("ttl")).duration("ttl", TTL_MIN, TTL_MAX).orElse(TTL_DEFAULT);
         Bytes content = request.body(Groups.DATA_BYTES_MAX);
@@ -127,16 +129,18 @@ public final class GroupResource implements Resource {
         return Answer.json(status, json.end());
     }
 
-    private Answer leave(ApiRequest request, String rest) {
-        Place place = Place.of(rest);
+    private Answer leave(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Place place = Place.of(ctx);
         request.params(List.of());
         requireOwn(request, place);
         groups.leave(place.group(), place.member());
         return Answer.of(204);
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        String group = ResourceNames.ofPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String group = ResourceNames.ofPath(ctx.pathParam("id"));
         String scope = request.params(List.of("scope")).text("scope").orElse("all");
         List<GroupMember> members =
                 switch (scope) {
@@ -150,8 +154,9 @@ public final class GroupResource implements Resource {
         return Answer.json(200, json.endArray().end());
     }
 
-    private Answer broadcast(ApiRequest request, String rest) {
-        String group = ResourceNames.ofPath(rest);
+    private Answer broadcast(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String group = ResourceNames.ofPath(ctx.pathParam("id"));
         request.params(List.of());
         Bytes data = JsonObject.data(request, Groups.MESSAGE_BYTES_MAX);
         JsonWriter json = new JsonWriter(64);

@@ -50,7 +50,7 @@ public final class BulkResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/bulk", RouteRights.some(AccessKind.KEY), AuditClass.DATA)
-                .on("POST", this::post));
+                .direct("POST", this::post));
     }
 
     private Answer post(ApiRequest request, String rest) {

@@ -38,7 +38,7 @@ public final class ExportResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/export", RouteRights.range(AccessKind.KEY), AuditClass.CONTROL)
-                .on("GET", this::get));
+                .direct("GET", this::get));
     }
 
     private Answer get(ApiRequest request, String rest) {

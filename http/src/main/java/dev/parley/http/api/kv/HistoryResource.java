@@ -23,6 +23,7 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.watch.KeyHistory;
+import io.javalin.http.Context;
 import java.util.List;
 
 /** {@code /v1/history/<key>}: the versions of one key. */
@@ -38,11 +39,12 @@ public final class HistoryResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/history/<key>", RouteRights.key(AccessKind.KEY), AuditClass.CONTROL)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        Key key = PathKeys.ofPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Key key = PathKeys.ofPath(ctx.pathParam("key"));
         Params params = request.params(PARAMETERS);
         long before = params.number("before", 1, Numbers.MAX).orElse(Numbers.MAX);
         Page page = new Page(

@@ -59,8 +59,8 @@ public final class KeyListResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/kv", RouteRights.range(AccessKind.KEY), AuditClass.DATA)
-                .on("GET", this::get)
-                .on("DELETE", this::delete));
+                .direct("GET", this::get)
+                .direct("DELETE", this::delete));
     }
 
     private record Page(

@@ -51,9 +51,9 @@ public final class KeyResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.conditional("/v1/kv/<key>", RouteRights.key(AccessKind.KEY), AuditClass.DATA)
-                .onPrompt("GET", this::get)
-                .onPrompt("PUT", this::put)
-                .onPrompt("DELETE", this::delete));
+                .directPrompt("GET", this::get)
+                .directPrompt("PUT", this::put)
+                .directPrompt("DELETE", this::delete));
     }
 
     private CompletionStage<Supplier<Answer>> get(ApiRequest request, String rest) {

@@ -33,6 +33,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Leases;
 import dev.parley.store.view.Leases.Lease;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,17 +50,18 @@ public final class LeaseResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/leases", RouteRights.some(AccessKind.KEY), AuditClass.DATA)
-                        .on("POST", this::grant)
-                        .on("GET", this::list),
+                        .post(this::grant)
+                        .get(this::list),
                 // The owner of a lease needs no permission on keys: the lease may have come with a lock.
                 Route.replicated("/v1/leases/<id>:keepalive", RouteRights.ANY_USER, AuditClass.DATA)
-                        .on("POST", this::keepAlive),
+                        .post(this::keepAlive),
                 Route.replicated("/v1/leases/<id>", RouteRights.ANY_USER, AuditClass.DATA)
-                        .on("GET", this::get)
-                        .on("DELETE", this::revoke));
+                        .get(this::get)
+                        .delete(this::revoke));
     }
 
-    private Answer grant(ApiRequest request, String rest) {
+    private Answer grant(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -74,12 +76,14 @@ public final class LeaseResource implements Resource {
                 .orElseThrow(() -> Problem.field("/ttl", "ttl must be a whole number and a unit, 1s to 24h."));
     }
 
-    private Answer keepAlive(ApiRequest request, String rest) {
-        return submit(request, new LeaseCommand.KeepLeaseAlive(id(rest)));
+    private Answer keepAlive(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        return submit(request, new LeaseCommand.KeepLeaseAlive(id(ctx.pathParam("id"))));
     }
 
-    private Answer revoke(ApiRequest request, String rest) {
-        return submit(request, new LeaseCommand.RevokeLease(id(rest)));
+    private Answer revoke(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        return submit(request, new LeaseCommand.RevokeLease(id(ctx.pathParam("id"))));
     }
 
     private Answer submit(ApiRequest request, Command command) {
@@ -99,17 +103,19 @@ public final class LeaseResource implements Resource {
                         ProblemType.MALFORMED_PATH, "A percent sign must be followed by two hexadecimal digits."));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = ctx.pathParam("id");
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             Caller caller = request.caller();
-            if (!Access.ownsLease(read.view(), caller.user(), id(rest))) {
+            if (!Access.ownsLease(read.view(), caller.user(), id(id))) {
                 caller.require(new Need.Somewhere(Verb.READ, AccessKind.KEY));
             }
-            Optional<Lease> lease = Leases.find(read.view(), id(rest));
+            Optional<Lease> lease = Leases.find(read.view(), id(id));
             // A refusal would tell of keys that the caller may not read.
             if (lease.isEmpty() || !caller.seesLease(read.view(), lease.get().id())) {
-                throw read.mark(Outcomes.noSuchLease(text(rest)));
+                throw read.mark(Outcomes.noSuchLease(text(id)));
             }
             JsonWriter json = new JsonWriter(256);
             write(caller, json, read.view(), lease.get());
@@ -117,7 +123,8 @@ public final class LeaseResource implements Resource {
         }
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(LIST_PARAMETERS);
         long after = params.text("after")
                 .flatMap(LeaseIds::parse)

@@ -26,6 +26,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.view.Quotas;
 import dev.parley.store.view.Quotas.Quota;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,14 +42,15 @@ public final class QuotaResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/quotas", RouteRights.some(AccessKind.KEY), AuditClass.CONTROL)
-                        .on("GET", this::list),
+                        .get(this::list),
                 Route.conditional("/v1/quotas/<prefix>", PREFIX_RIGHTS, AuditClass.CONTROL)
-                        .on("GET", this::get)
-                        .on("PUT", this::put)
-                        .on("DELETE", this::delete));
+                        .get(this::get)
+                        .put(this::put)
+                        .delete(this::delete));
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Caller caller = request.caller();
         try (OpenRead read = level.open(request.replica())) {
@@ -64,8 +66,9 @@ public final class QuotaResource implements Resource {
         }
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        Bytes prefix = PathKeys.prefixOfPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Bytes prefix = PathKeys.prefixOfPath(ctx.pathParam("prefix"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
         try (OpenRead read = level.open(request.replica())) {
@@ -80,8 +83,9 @@ public final class QuotaResource implements Resource {
         }
     }
 
-    private Answer put(ApiRequest request, String rest) {
-        Bytes prefix = PathKeys.prefixOfPath(rest);
+    private Answer put(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Bytes prefix = PathKeys.prefixOfPath(ctx.pathParam("prefix"));
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -100,8 +104,10 @@ public final class QuotaResource implements Resource {
         return new PutQuota(prefix, keys.orElse(PutQuota.UNLIMITED), bytes.orElse(PutQuota.UNLIMITED));
     }
 
-    private Answer delete(ApiRequest request, String rest) {
-        Command command = Conditions.of(request).before(new DeleteQuota(PathKeys.prefixOfPath(rest)));
+    private Answer delete(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Command command =
+                Conditions.of(request).before(new DeleteQuota(PathKeys.prefixOfPath(ctx.pathParam("prefix"))));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);

@@ -21,7 +21,7 @@ public final class TransactionResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/txn", RouteRights.ANY_USER, AuditClass.DATA)
-                .on("POST", this::post));
+                .direct("POST", this::post));
     }
 
     private Answer post(ApiRequest request, String rest) {

@@ -32,6 +32,7 @@ import dev.parley.store.merkle.Proofs;
 import dev.parley.store.merkle.Subtrees;
 import dev.parley.store.view.Ledgers;
 import dev.parley.store.view.Ledgers.Kept;
+import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,35 +64,36 @@ public final class LedgerResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/ledgers", RouteRights.some(AccessKind.LEDGER), AuditClass.DATA)
-                        .on("GET", this::names),
+                        .get(this::names),
                 Route.replicated("/v1/ledgers/<context>/entries", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
-                        .on("POST", this::append)
-                        .on("GET", this::list),
+                        .post(this::append)
+                        .get(this::list),
                 Route.replicated(
                                 "/v1/ledgers/<context>/entries/<sequence>",
                                 RouteRights.named(AccessKind.LEDGER),
                                 AuditClass.DATA)
-                        .on("GET", this::get),
+                        .get(this::get),
                 Route.replicated(
                                 "/v1/ledgers/<context>/entries/<sequence>/proof",
                                 RouteRights.named(AccessKind.LEDGER),
                                 AuditClass.DATA)
-                        .on("GET", this::proof),
+                        .get(this::proof),
                 Route.replicated("/v1/ledgers/<context>/root", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
-                        .on("GET", this::root),
+                        .get(this::root),
                 Route.replicated(
                                 "/v1/ledgers/<context>/snapshot", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
-                        .on("GET", snapshots::get)
-                        .on("PUT", snapshots::put),
+                        .direct("GET", snapshots::get)
+                        .direct("PUT", snapshots::put),
                 Route.replicated("/v1/ledgers/<context>/watch", RouteRights.named(AccessKind.LEDGER), AuditClass.DATA)
                         .withEvents()
-                        .on("GET", watch::get));
+                        .direct("GET", watch::get));
     }
 
     // -- appending ------------------------------------------------------------------------------------------------
 
-    private Answer append(ApiRequest request, String rest) {
-        String ledger = ResourceNames.ofPath(rest);
+    private Answer append(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String ledger = ResourceNames.ofPath(ctx.pathParam("context"));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -121,7 +123,8 @@ public final class LedgerResource implements Resource {
 
     // -- reading --------------------------------------------------------------------------------------------------
 
-    private Answer names(ApiRequest request, String rest) {
+    private Answer names(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(NAMES_PARAMETERS);
         String after = params.text("after").orElse("");
         if (!after.isEmpty()) {
@@ -164,8 +167,9 @@ public final class LedgerResource implements Resource {
                 .orElse(LIMIT_DEFAULT);
     }
 
-    private Answer list(ApiRequest request, String rest) {
-        String ledger = ResourceNames.ofPath(rest);
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String ledger = ResourceNames.ofPath(ctx.pathParam("context"));
         Params params = request.params(LIST_PARAMETERS);
         long after = params.number("after", 0, Numbers.MAX).orElse(0L);
         int limit = limit(params);
@@ -227,14 +231,14 @@ public final class LedgerResource implements Resource {
         }
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        String[] segments = ResourceNames.segments(rest);
-        String ledger = ResourceNames.ofPath(segments[0]);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String ledger = ResourceNames.ofPath(ctx.pathParam("context"));
         Params params = request.params(ENTRY_PARAMETERS);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("context").text(ledger);
-            LedgerJson.fields(json, entry(read, ledger, segments[1]), params.flag("base64"));
+            LedgerJson.fields(json, entry(read, ledger, ctx.pathParam("sequence")), params.flag("base64"));
             return read.mark(Answer.json(200, json.end()));
         }
     }
@@ -246,8 +250,9 @@ public final class LedgerResource implements Resource {
                         ProblemType.NO_SUCH_ENTRY, "There is no entry " + rawSequence + " in " + ledger + ".")));
     }
 
-    private Answer root(ApiRequest request, String rest) {
-        String ledger = ResourceNames.ofPath(rest);
+    private Answer root(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String ledger = ResourceNames.ofPath(ctx.pathParam("context"));
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             long count = Ledgers.count(read.view(), ledger, read.revision());
             JsonWriter json = new JsonWriter(256);
@@ -263,11 +268,11 @@ public final class LedgerResource implements Resource {
                 .root(new Hasher());
     }
 
-    private Answer proof(ApiRequest request, String rest) {
-        String[] segments = ResourceNames.segments(rest);
-        String ledger = ResourceNames.ofPath(segments[0]);
+    private Answer proof(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String ledger = ResourceNames.ofPath(ctx.pathParam("context"));
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
-            Kept kept = entry(read, ledger, segments[1]);
+            Kept kept = entry(read, ledger, ctx.pathParam("sequence"));
             long count = Ledgers.count(read.view(), ledger, read.revision());
             long index = kept.entry().sequence() - 1;
             Subtrees subtrees = Ledgers.subtrees(read.view(), ledger, read.revision());

@@ -17,7 +17,6 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
-import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LockCommand;
@@ -27,6 +26,7 @@ import dev.parley.store.data.Lock;
 import dev.parley.store.data.LockName;
 import dev.parley.store.data.TextEncoding;
 import dev.parley.store.view.Locks;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,25 +49,26 @@ public final class ElectionResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/elections/<name>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
-                        .on("POST", (request, rest) -> locks.acquire(request, KIND, rest))
-                        .on("GET", this::get),
+                        .post(ctx -> locks.acquire(ctx, KIND))
+                        .get(this::get),
                 Route.replicated("/v1/elections/<name>/watch", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
                         .withEvents()
-                        .on("GET", this::watch),
+                        .direct("GET", this::watch),
                 Route.replicated(
                                 "/v1/elections/<name>/holders/<token>",
                                 RouteRights.named(AccessKind.LOCK),
                                 AuditClass.DATA)
-                        .on("DELETE", (request, rest) -> locks.release(request, KIND, rest)),
+                        .delete(ctx -> locks.release(ctx, KIND)),
                 Route.replicated(
                                 "/v1/elections/<name>/holders/<token>/value",
                                 RouteRights.named(AccessKind.LOCK),
                                 AuditClass.DATA)
-                        .on("PUT", this::setValue));
+                        .put(this::setValue));
     }
 
-    private Answer get(ApiRequest request, String rest) {
-        LockName name = LockResource.name(KIND, rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        LockName name = LockResource.name(KIND, ctx.pathParam("name"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             Optional<Lock> election = Locks.find(read.view(), name);
@@ -100,13 +101,14 @@ public final class ElectionResource implements Resource {
     }
 
     /** The body is the value; an object whose only field is {@code value} or {@code value_base64} carries it. */
-    private Answer setValue(ApiRequest request, String rest) {
-        String[] segments = ResourceNames.segments(rest);
-        LockName name = LockResource.name(KIND, segments[0]);
+    private Answer setValue(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        LockName name = LockResource.name(KIND, ctx.pathParam("name"));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
-        Command command = new LockCommand.SetCandidateValue(name, LockResource.token(segments[1]), value(content));
+        Command command =
+                new LockCommand.SetCandidateValue(name, LockResource.token(ctx.pathParam("token")), value(content));
         return companions.write(request.replica(), command, request, content, timeout);
     }
 

@@ -19,6 +19,7 @@ import dev.parley.store.command.LockCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.state.Guards;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 
@@ -29,14 +30,15 @@ public final class GuardResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/locks/<name>/guards", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
-                        .on("GET", this::list),
+                        .get(this::list),
                 Route.replicated("/v1/locks/<name>/guards/<id>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
-                        .on("PUT", this::put)
-                        .on("DELETE", this::delete));
+                        .put(this::put)
+                        .delete(this::delete));
     }
 
-    private Answer list(ApiRequest request, String rest) {
-        String lock = ResourceNames.ofPath(rest);
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String lock = ResourceNames.ofPath(ctx.pathParam("name"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(256);
@@ -51,10 +53,10 @@ public final class GuardResource implements Resource {
         }
     }
 
-    private Answer put(ApiRequest request, String rest) {
-        String[] segments = ResourceNames.segments(rest);
-        String lock = ResourceNames.ofPath(segments[0]);
-        String id = ResourceNames.ofPath(segments[1]);
+    private Answer put(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String lock = ResourceNames.ofPath(ctx.pathParam("name"));
+        String id = ResourceNames.ofPath(ctx.pathParam("id"));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -71,10 +73,10 @@ public final class GuardResource implements Resource {
         return prefix;
     }
 
-    private Answer delete(ApiRequest request, String rest) {
-        String[] segments = ResourceNames.segments(rest);
-        Command command =
-                new LockCommand.DeleteGuard(ResourceNames.ofPath(segments[0]), ResourceNames.ofPath(segments[1]));
+    private Answer delete(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Command command = new LockCommand.DeleteGuard(
+                ResourceNames.ofPath(ctx.pathParam("name")), ResourceNames.ofPath(ctx.pathParam("id")));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);

@@ -32,11 +32,11 @@ public final class LockListResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/locks", RouteRights.some(AccessKind.LOCK), AuditClass.DATA)
-                        .on("GET", (request, rest) -> list(request, LockName.Kind.LOCK)),
+                        .get(ctx -> list(ApiRequest.of(ctx), LockName.Kind.LOCK)),
                 Route.replicated("/v1/semaphores", RouteRights.some(AccessKind.LOCK), AuditClass.DATA)
-                        .on("GET", (request, rest) -> list(request, LockName.Kind.SEMAPHORE)),
+                        .get(ctx -> list(ApiRequest.of(ctx), LockName.Kind.SEMAPHORE)),
                 Route.replicated("/v1/elections", RouteRights.some(AccessKind.LOCK), AuditClass.DATA)
-                        .on("GET", (request, rest) -> list(request, LockName.Kind.ELECTION)));
+                        .get(ctx -> list(ApiRequest.of(ctx), LockName.Kind.ELECTION)));
     }
 
     private Answer list(ApiRequest request, LockName.Kind kind) {

@@ -32,6 +32,7 @@ import dev.parley.store.data.LockName;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.Locks;
+import io.javalin.http.Context;
 import java.io.EOFException;
 import java.time.Duration;
 import java.util.List;
@@ -54,19 +55,19 @@ public final class LockResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/locks/<name>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
-                        .on("POST", (request, rest) -> acquire(request, LockName.Kind.LOCK, rest))
-                        .on("GET", (request, rest) -> get(request, LockName.Kind.LOCK, rest)),
+                        .post(ctx -> acquire(ctx, LockName.Kind.LOCK))
+                        .get(ctx -> get(ctx, LockName.Kind.LOCK)),
                 Route.replicated(
                                 "/v1/locks/<name>/holders/<token>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
-                        .on("DELETE", (request, rest) -> release(request, LockName.Kind.LOCK, rest)),
+                        .delete(ctx -> release(ctx, LockName.Kind.LOCK)),
                 Route.replicated("/v1/semaphores/<name>", RouteRights.named(AccessKind.LOCK), AuditClass.DATA)
-                        .on("POST", (request, rest) -> acquire(request, LockName.Kind.SEMAPHORE, rest))
-                        .on("GET", (request, rest) -> get(request, LockName.Kind.SEMAPHORE, rest)),
+                        .post(ctx -> acquire(ctx, LockName.Kind.SEMAPHORE))
+                        .get(ctx -> get(ctx, LockName.Kind.SEMAPHORE)),
                 Route.replicated(
                                 "/v1/semaphores/<name>/holders/<token>",
                                 RouteRights.named(AccessKind.LOCK),
                                 AuditClass.DATA)
-                        .on("DELETE", (request, rest) -> release(request, LockName.Kind.SEMAPHORE, rest)));
+                        .delete(ctx -> release(ctx, LockName.Kind.SEMAPHORE)));
     }
 
     static LockName name(LockName.Kind kind, String raw) {
@@ -77,8 +78,9 @@ public final class LockResource implements Resource {
      * The same request again under its Idempotency-Key takes over the place, or the grant, of the one that waited: whoever
      * serves that one gives up only what is still its own.
      */
-    Answer acquire(ApiRequest request, LockName.Kind kind, String rest) {
-        LockName name = name(kind, rest);
+    Answer acquire(Context ctx, LockName.Kind kind) {
+        ApiRequest request = ApiRequest.of(ctx);
+        LockName name = name(kind, ctx.pathParam("name"));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
@@ -146,8 +148,9 @@ public final class LockResource implements Resource {
                 : taken;
     }
 
-    private Answer get(ApiRequest request, LockName.Kind kind, String rest) {
-        LockName name = name(kind, rest);
+    private Answer get(Context ctx, LockName.Kind kind) {
+        ApiRequest request = ApiRequest.of(ctx);
+        LockName name = name(kind, ctx.pathParam("name"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             Optional<Lock> lock = Locks.find(read.view(), name);
@@ -165,9 +168,10 @@ public final class LockResource implements Resource {
         }
     }
 
-    Answer release(ApiRequest request, LockName.Kind kind, String rest) {
-        String[] segments = ResourceNames.segments(rest);
-        Command command = new LockCommand.Release(name(kind, segments[0]), token(segments[1]));
+    Answer release(Context ctx, LockName.Kind kind) {
+        ApiRequest request = ApiRequest.of(ctx);
+
+        Command command = new LockCommand.Release(name(kind, ctx.pathParam("name")), token(ctx.pathParam("token")));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);

@@ -48,7 +48,7 @@ final class BackupLogResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/backup/log", RouteRights.always(Need.ofCluster(Verb.MANAGE)), AuditClass.CONTROL)
-                        .on("GET", this::get));
+                        .direct("GET", this::get));
     }
 
     private Answer get(ApiRequest request, String rest) {

@@ -52,7 +52,7 @@ public final class BackupResource implements Resource {
                                         "/v1/backup",
                                         RouteRights.always(Need.ofCluster(Verb.MANAGE)),
                                         AuditClass.CONTROL)
-                                .on("GET", this::get)),
+                                .direct("GET", this::get)),
                         log.routes().stream())
                 .toList();
     }

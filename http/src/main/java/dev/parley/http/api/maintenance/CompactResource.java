@@ -11,6 +11,7 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
 import dev.parley.store.command.Command;
 import dev.parley.store.data.Bytes;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,10 +21,11 @@ public final class CompactResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/compact", RouteRights.CLUSTER, AuditClass.CONTROL)
-                .on("POST", this::compact));
+                .post(this::compact));
     }
 
-    private Answer compact(ApiRequest request, String rest) {
+    private Answer compact(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);

@@ -27,6 +27,7 @@ import dev.parley.store.proof.RevisionTree;
 import dev.parley.store.proof.RevisionTree.Consistency;
 import dev.parley.store.proof.RevisionTree.Inclusion;
 import dev.parley.store.proof.RevisionTree.Root;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,16 +43,17 @@ public final class ProofResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/proof", RouteRights.ANY_USER, AuditClass.CONTROL)
-                        .on("GET", this::inclusion),
+                        .get(this::inclusion),
                 Route.replicated("/v1/proof/consistency", RouteRights.ANY_USER, AuditClass.CONTROL)
-                        .on("GET", this::consistency),
+                        .get(this::consistency),
                 Route.replicated("/v1/root", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::root),
+                        .get(this::root),
                 Route.replicated("/v1/digest", RouteRights.CLUSTER, AuditClass.CONTROL)
-                        .on("GET", this::digest));
+                        .get(this::digest));
     }
 
-    private Answer inclusion(ApiRequest request, String rest) {
+    private Answer inclusion(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(with("revision", "of"));
         long revision = required(params, "revision", 1);
         Optional<Long> of = params.number("of", revision, Numbers.MAX);
@@ -97,7 +99,8 @@ public final class ProofResource implements Resource {
         return change.keyspace() == Keyspace.KV && caller.may(Need.of(Verb.READ, AccessKind.KEY, change.key()));
     }
 
-    private Answer consistency(ApiRequest request, String rest) {
+    private Answer consistency(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(with("from", "to"));
         long from = required(params, "from", 0);
         long to = required(params, "to", from);
@@ -118,7 +121,8 @@ public final class ProofResource implements Resource {
         }
     }
 
-    private Answer root(ApiRequest request, String rest) {
+    private Answer root(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.PARAMETERS)).open(request.replica())) {
             RevisionTree tree = new RevisionTree(read.view());
             requireThere(read, tree, "revision", read.revision());
@@ -131,7 +135,8 @@ public final class ProofResource implements Resource {
         }
     }
 
-    private Answer digest(ApiRequest request, String rest) {
+    private Answer digest(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(DIGEST_PARAMETERS);
         KeyRange range = KeyRanges.of(params);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {

@@ -20,6 +20,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -41,10 +42,11 @@ public final class RestoreResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/restore", RouteRights.some(AccessKind.KEY), AuditClass.CONTROL)
-                .on("POST", this::restore));
+                .post(this::restore));
     }
 
-    private Answer restore(ApiRequest request, String rest) {
+    private Answer restore(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);

@@ -19,6 +19,7 @@ import dev.parley.store.table.MaintenanceLock.Permit;
 import dev.parley.store.table.Scrub;
 import dev.parley.store.table.Scrub.Damage;
 import dev.parley.store.view.Members;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -77,11 +78,12 @@ public final class ScrubResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/scrub", RouteRights.CLUSTER, AuditClass.CONTROL)
-                .on("POST", this::start)
-                .on("GET", this::get));
+                .post(this::start)
+                .get(this::get));
     }
 
-    private Answer start(ApiRequest request, String rest) {
+    private Answer start(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         StateView view = request.replica()
                 .view()
@@ -168,7 +170,8 @@ public final class ScrubResource implements Resource {
         }
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         return Answer.json(200, json());
     }

@@ -66,7 +66,7 @@ final class ApiDescription {
         ObjectNode paths = document.putObject("paths");
         for (Route route : routes) {
             if (route.isDescribed()) {
-                ObjectNode path = paths.putObject(ExampleTarget.pathOf(route));
+                ObjectNode path = paths.putObject(route.pathPattern());
                 Set<String> methods = route.handlers().keySet();
                 methods.stream()
                         .filter(method -> !method.equals("HEAD"))
@@ -172,7 +172,7 @@ final class ApiDescription {
     }
 
     private ArrayNode parameters(Route route, String method, JsonNode notes) {
-        String path = ExampleTarget.pathOf(route);
+        String path = route.pathPattern();
         ExampleTarget example = ExampleTarget.of(path, notes.path("ask").asText(path));
         ArrayNode parameters = JSON.arrayNode();
         example.path().forEach((name, value) -> {

@@ -1,6 +1,5 @@
 package dev.parley.http.api.openapi;
 
-import dev.parley.http.api.resource.Route;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -16,14 +15,6 @@ import java.util.regex.Pattern;
  */
 record ExampleTarget(Map<String, String> path, Map<String, String> query) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
-
-    /** The path of a route as OpenAPI writes it. It wants different names, so two ids are named by what stands before them. */
-    static String pathOf(Route route) {
-        String template = route.template();
-        boolean twice = template.indexOf("<id>") != template.lastIndexOf("<id>");
-        String named = twice ? template.replaceAll("/([a-z]+)s/<id>", "/$1s/<$1>") : template;
-        return named.replace('<', '{').replace('>', '}');
-    }
 
     /** @param target with its query */
     static ExampleTarget of(String path, String target) {

@@ -7,6 +7,7 @@ import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
+import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
@@ -27,10 +28,11 @@ public final class OpenApiResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/openapi.json", RouteRights.CLUSTER, AuditClass.CONTROL)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         return Answer.of(200).body(Answer.JSON, document.get());
     }

@@ -25,6 +25,7 @@ import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Result;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class ProcessBatch implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/processes:batch", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
-                .on("POST", (request, rest) -> batch(request)));
+                .post(this::batch));
     }
 
     private record Item(String name, Optional<ProcessSpecification> specification, Optional<Problem> problem) {}
@@ -69,7 +70,8 @@ public final class ProcessBatch implements Resource {
         }
     }
 
-    private Answer batch(ApiRequest request) {
+    private Answer batch(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         long deadline = waiting.deadline(timeout);
         WriteHeaders companions = WriteHeaders.of(request);

@@ -79,7 +79,7 @@ public final class ProcessLogs implements Resource {
         return List.of(
                 Route.replicated("/v1/processes/<name>/logs", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
                         .withEvents()
-                        .on("GET", this::logs));
+                        .direct("GET", this::logs));
     }
 
     private Answer logs(ApiRequest request, String rest) {

@@ -39,6 +39,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Process;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,33 +66,34 @@ public final class ProcessResource implements Resource {
         return List.of(
                 Route.conditional(
                                 "/v1/processes/<name>:stop", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .on("POST", (request, rest) -> steer(request, rest, Wish.STOP)),
+                        .post(ctx -> steer(ctx, Wish.STOP)),
                 Route.conditional(
                                 "/v1/processes/<name>:restart",
                                 RouteRights.named(AccessKind.PROCESS),
                                 AuditClass.CONTROL)
-                        .on("POST", (request, rest) -> steer(request, rest, Wish.RESTART)),
+                        .post(ctx -> steer(ctx, Wish.RESTART)),
                 Route.conditional(
                                 "/v1/processes/<name>:migrate",
                                 RouteRights.named(AccessKind.PROCESS),
                                 AuditClass.CONTROL)
-                        .on("POST", (request, rest) -> steer(request, rest, Wish.MIGRATE)),
+                        .post(ctx -> steer(ctx, Wish.MIGRATE)),
                 Route.conditional("/v1/processes/<name>", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .on("PUT", this::put)
-                        .on("GET", this::get)
-                        .on("DELETE", this::delete),
+                        .put(this::put)
+                        .get(this::get)
+                        .delete(this::delete),
                 Route.replicated("/v1/processes", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .on("GET", this::list),
+                        .get(this::list),
                 Route.replicated("/v1/singletons/<name>", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .on("GET", this::get),
+                        .get(this::get),
                 Route.conditional("/v1/singletons", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .on("POST", this::start));
+                        .post(this::start));
     }
 
     // -- registering ----------------------------------------------------------------------------------------------
 
-    private Answer put(ApiRequest request, String rest) {
-        String name = ResourceNames.ofPath(rest);
+    private Answer put(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String name = ResourceNames.ofPath(ctx.pathParam("name"));
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -125,7 +127,8 @@ public final class ProcessResource implements Resource {
         return new Singleton(new ProcessCommand.PutProcess(node.get("name").textValue(), specification), goal);
     }
 
-    private Answer start(ApiRequest request, String rest) {
+    private Answer start(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -193,8 +196,9 @@ public final class ProcessResource implements Resource {
 
     // -- steering -------------------------------------------------------------------------------------------------
 
-    private Answer steer(ApiRequest request, String rest, Wish wish) {
-        String name = ResourceNames.ofPath(rest);
+    private Answer steer(Context ctx, Wish wish) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String name = ResourceNames.ofPath(ctx.pathParam("name"));
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
@@ -214,8 +218,10 @@ public final class ProcessResource implements Resource {
         return node;
     }
 
-    private Answer delete(ApiRequest request, String rest) {
-        Command command = Conditions.of(request).before(new ProcessCommand.DeleteProcess(ResourceNames.ofPath(rest)));
+    private Answer delete(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Command command = Conditions.of(request)
+                .before(new ProcessCommand.DeleteProcess(ResourceNames.ofPath(ctx.pathParam("name"))));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
@@ -223,8 +229,9 @@ public final class ProcessResource implements Resource {
 
     // -- looking --------------------------------------------------------------------------------------------------
 
-    private Answer get(ApiRequest request, String rest) {
-        String name = ResourceNames.ofPath(rest);
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String name = ResourceNames.ofPath(ctx.pathParam("name"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
         try (OpenRead read = level.open(request.replica())) {
@@ -253,7 +260,8 @@ public final class ProcessResource implements Resource {
         return Answer.json(status, json).etag(standing.revision());
     }
 
-    private Answer list(ApiRequest request, String rest) {
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(
                 List.of("tag", "node", "state", "limit", "after", "consistency", "min_revision", "timeout"));
         Caller caller = request.caller();

@@ -4,11 +4,16 @@ import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.store.replica.Replica;
+import io.javalin.http.Context;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request together with its caller. The server authenticates the caller before it invokes a handler. */
 public final class ApiRequest extends Request {
+    /** The attribute under which Javalin's context holds the request. */
+    public static final String ATTRIBUTE = ApiRequest.class.getName();
+
     private record Identity(Caller caller, Replica replica) {}
 
     private @Nullable Identity identity;
@@ -17,6 +22,11 @@ public final class ApiRequest extends Request {
     public ApiRequest(
             Head head, String id, Client client, RequestLimits limits, HeapShare.Part heap, LongSupplier nanos) {
         super(head, id, client, limits, heap, nanos);
+    }
+
+    /** The request that a Javalin handler is serving. Handlers read parameters and bodies through it, because it enforces the API's limits. */
+    public static ApiRequest of(Context ctx) {
+        return Objects.requireNonNull(ctx.attribute(ATTRIBUTE));
     }
 
     /** Called once by the server. @param replica acts on behalf of {@code caller} */

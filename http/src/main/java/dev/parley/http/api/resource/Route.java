@@ -3,6 +3,8 @@ package dev.parley.http.api.resource;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Request;
+import io.javalin.http.Context;
+import io.javalin.router.EndpointMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,15 +12,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A path of the API: who may use it, how it is audited, and the handler of each method. A route cannot be created without its rights and its
  * audit class. It does not change once its resource has returned it.
+ *
+ * <p>Javalin serves the handlers that are added with {@link #get}, {@link #put}, {@link #post} and {@link #delete}. Only keys, streams and etcd's
+ * API are {@linkplain #direct direct}.
  */
-public final class Route {
+public final class Route implements EndpointMetadata {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
     private static final List<String> TAKES_REST = List.of("<key>", "<path>", "<prefix>");
 
     private final String template;
+    private final String pathPattern;
+    private final List<String> parameterNames;
     private final boolean agreed;
     private final boolean conditional;
     private final RouteRights rights;
@@ -28,10 +37,19 @@ public final class Route {
     private boolean described = true;
     private Predicate<Request> exists = request -> true;
 
-    /** Serves one method of one resource. */
+    /**
+     * Serves one method in Javalin and returns a complete answer, never a stream. Path parameters are still percent-encoded, for {@code PathKeys}
+     * and {@code ResourceNames} to decode strictly.
+     */
     @FunctionalInterface
     public interface Handler {
-        /** @param rest what the placeholders matched, raw and joined by slashes; empty when the template has none */
+        Answer handle(Context ctx);
+    }
+
+    /** Serves one method in front of Javalin. */
+    @FunctionalInterface
+    public interface DirectHandler {
+        /** @param rest what the placeholder matched, still percent-encoded; empty when the template has none */
         Answer answer(ApiRequest request, String rest);
     }
 
@@ -48,7 +66,9 @@ public final class Route {
 
     /** How a method is served. */
     public sealed interface Handling {
-        record Waiting(Handler handler) implements Handling {}
+        record Ordinary(Handler handler) implements Handling {}
+
+        record Direct(DirectHandler handler) implements Handling {}
 
         /** Never waits, unless for the body. */
         record Prompt(PromptHandler handler) implements Handling {}
@@ -61,6 +81,12 @@ public final class Route {
             RouteRights rights,
             Function<Request, AuditClass> auditClass) {
         this.template = template;
+        this.pathPattern = pathPatternOf(template);
+        this.parameterNames = PLACEHOLDER
+                .matcher(pathPattern)
+                .results()
+                .map(name -> name.group(1))
+                .toList();
         this.agreed = agreed;
         this.conditional = conditional;
         this.rights = rights;
@@ -105,17 +131,40 @@ public final class Route {
         return this;
     }
 
-    /** Adds the handler of a method. That of GET also serves HEAD. */
-    public Route on(String method, Handler handler) {
-        return add(method, new Handling.Waiting(handler));
+    /** The handler also serves {@code HEAD}. */
+    public Route get(Handler handler) {
+        return add("GET", new Handling.Ordinary(handler));
     }
 
-    /** As {@link #on}, for a handler that never waits. */
-    public Route onPrompt(String method, PromptHandler handler) {
+    public Route put(Handler handler) {
+        return add("PUT", new Handling.Ordinary(handler));
+    }
+
+    public Route post(Handler handler) {
+        return add("POST", new Handling.Ordinary(handler));
+    }
+
+    public Route delete(Handler handler) {
+        return add("DELETE", new Handling.Ordinary(handler));
+    }
+
+    /**
+     * Serves a method on the Jetty handler in front of Javalin. That is for answers that are streams or WebSockets, and for the requests on keys,
+     * whose rate matters most. All methods of such a route must be direct, and its template has at most one placeholder.
+     */
+    public Route direct(String method, DirectHandler handler) {
+        return add(method, new Handling.Direct(handler));
+    }
+
+    /** As {@link #direct}, for a handler that never waits. */
+    public Route directPrompt(String method, PromptHandler handler) {
         return add(method, new Handling.Prompt(handler));
     }
 
     private Route add(String method, Handling handler) {
+        if (!handlers.isEmpty() && isDirect() == handler instanceof Handling.Ordinary) {
+            throw new IllegalArgumentException(template + " mixes direct handlers with Javalin's");
+        }
         handlers.put(method, handler);
         if (method.equals("GET")) {
             handlers.put("HEAD", handler);
@@ -129,6 +178,26 @@ public final class Route {
      */
     public String template() {
         return template;
+    }
+
+    /** The path as Javalin and OpenAPI write it. They need distinct names, so two ids are named after the segments before them. */
+    public String pathPattern() {
+        return pathPattern;
+    }
+
+    /** The names of the parameters in {@link #pathPattern}, in their order. */
+    public List<String> parameterNames() {
+        return parameterNames;
+    }
+
+    private static String pathPatternOf(String template) {
+        boolean twice = template.indexOf("<id>") != template.lastIndexOf("<id>");
+        String named = twice ? template.replaceAll("/([a-z]+)s/<id>", "/$1s/<$1>") : template;
+        return named.replace('<', '{').replace('>', '}');
+    }
+
+    public boolean isDirect() {
+        return handlers.values().stream().noneMatch(Handling.Ordinary.class::isInstance);
     }
 
     /** Whether the last placeholder takes everything that follows, slashes and colons included. */

@@ -11,6 +11,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import io.javalin.security.RouteRole;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ import java.util.Optional;
  * Who may use a route, and which permissions the server checks before it invokes the handler. They depend only on the method, the path and
  * the query. Whatever the body names is checked with the command that it becomes, see {@link dev.parley.store.view.CommandNeeds}.
  */
-public record RouteRights(Openness openness, Needs needs) {
+public record RouteRights(Openness openness, Needs needs) implements RouteRole {
     private static final Needs NOTHING = (request, subject) -> List.of();
     private static final List<String> RANGE_PARAMETERS = List.of("prefix", "start", "end", "path", "key");
 

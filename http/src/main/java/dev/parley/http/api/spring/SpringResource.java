@@ -18,8 +18,8 @@ import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
-import dev.parley.http.message.ResourceNames;
 import dev.parley.store.data.Bytes;
+import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,10 +41,10 @@ public final class SpringResource implements Protocol {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/spring/<application>/<profiles>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
-                        .on("GET", this::environment),
+                        .get(this::environment),
                 Route.replicated(
                                 "/spring/<application>/<profiles>/<label>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
-                        .on("GET", this::environment));
+                        .get(this::environment));
     }
 
     /** Clients send {@code spring.cloud.config.token} in a header of their own. */
@@ -55,11 +55,13 @@ public final class SpringResource implements Protocol {
                 : Optional.empty();
     }
 
-    private Answer environment(ApiRequest request, String rest) {
-        String[] segments = ResourceNames.segments(rest);
-        List<String> applications = NameLists.applications(decode(segments[0]), SpringResource::malformed);
-        List<String> profiles = NameLists.profiles(decode(segments[1]), SpringResource::malformed);
-        Optional<String> label = segments.length > 2 ? Optional.of(decode(segments[2])) : Optional.empty();
+    private Answer environment(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        List<String> applications =
+                NameLists.applications(decode(ctx.pathParam("application")), SpringResource::malformed);
+        List<String> profiles = NameLists.profiles(decode(ctx.pathParam("profiles")), SpringResource::malformed);
+        Optional<String> label =
+                Optional.ofNullable(ctx.pathParamMap().get("label")).map(SpringResource::decode);
         if (label.isPresent() && !LABELS.contains(label.get())) {
             throw Problem.of(
                     ProblemType.NO_SUCH_ROUTE,

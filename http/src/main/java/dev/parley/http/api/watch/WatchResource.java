@@ -60,12 +60,12 @@ public final class WatchResource implements Resource {
         return List.of(
                 Route.replicated("/v1/watch", RouteRights.range(AccessKind.KEY), AuditClass.CONTROL)
                         .withEvents()
-                        .on("GET", (request, rest) -> get(request, Keyspace.KV)),
+                        .direct("GET", (request, rest) -> get(request, Keyspace.KV)),
                 Route.replicated("/v1/watch/ws", RouteRights.ANY_USER, AuditClass.CONTROL)
-                        .on("GET", this::socket),
+                        .direct("GET", this::socket),
                 Route.replicated("/v1/config-watch", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
                         .withEvents()
-                        .on("GET", (request, rest) -> get(request, Keyspace.CONFIG)));
+                        .direct("GET", (request, rest) -> get(request, Keyspace.CONFIG)));
     }
 
     private Answer socket(ApiRequest request, String rest) {

@@ -8,6 +8,7 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
+import io.javalin.http.Context;
 import java.util.List;
 
 /** {@code /v1/watches}: who watches through this node. */
@@ -21,10 +22,11 @@ public final class WatchesResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/watches", RouteRights.CLUSTER, AuditClass.CONTROL)
-                .on("GET", this::get));
+                .get(this::get));
     }
 
-    private Answer get(ApiRequest request, String rest) {
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
         request.params(List.of());
         List<Watcher> open = watches.list();
         long revision = request.replica().status().revision();

@@ -10,9 +10,9 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.NonValidationKeyword;
 import com.networknt.schema.PathType;
 import com.networknt.schema.SchemaValidatorsConfig;
-import dev.parley.http.api.Router;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.RoutePaths;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -46,7 +46,7 @@ public final class DescribedExchange {
     private static final Set<String> OF_PAGES = Set.of("lastEventId", "ticket");
 
     private static final List<Route> ROUTES = TestServer.routes();
-    private static final Router ROUTER = new Router(ROUTES);
+    private static final RoutePaths PATHS = new RoutePaths(ROUTES);
     private static final JsonNode DOCUMENT = closed(new ApiDescription().document("test", ROUTES));
     private static final JsonSchema WHOLE = dialect()
             .getSchema(
@@ -102,7 +102,7 @@ public final class DescribedExchange {
     private static List<String> faults(
             String method, String target, byte[] body, List<String> headers, HttpReply reply) {
         String[] pathAndQuery = target.split("\\?", 2);
-        Optional<Route> route = ROUTER.find(pathAndQuery[0]).map(Router.Match::route);
+        Optional<Route> route = PATHS.routeOf(pathAndQuery[0]);
         boolean elsewhere = route.isPresent() && !route.get().isDescribed();
         if (elsewhere || method.equals("OPTIONS") && reply.status() < 400) {
             return List.of();
@@ -111,7 +111,7 @@ public final class DescribedExchange {
         if (route.isEmpty()) {
             return refused ? new DescribedExchange("").refused(reply) : List.of("no such path");
         }
-        String path = ExampleTarget.pathOf(route.get()).replace("/", "~1");
+        String path = route.get().pathPattern().replace("/", "~1");
         String described = method.equals("HEAD") ? "get" : method.toLowerCase(Locale.ROOT);
         var exchange = new DescribedExchange("/paths/" + path + "/" + described);
         if (!refused || reply.status() == 409 || reply.status() == 412) {

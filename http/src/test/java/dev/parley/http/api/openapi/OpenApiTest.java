@@ -126,7 +126,7 @@ class OpenApiTest {
 
     private static JsonNode operation(String name, Route route) {
         String method = name.substring(0, name.indexOf(' ')).toLowerCase(Locale.ROOT);
-        return document.get("paths").get(ExampleTarget.pathOf(route)).get(method);
+        return document.get("paths").get(route.pathPattern()).get(method);
     }
 
     @Test

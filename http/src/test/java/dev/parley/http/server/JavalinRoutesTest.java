@@ -1,0 +1,198 @@
+package dev.parley.http.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.coordination.process.Kinds;
+import dev.parley.coordination.process.ProcessHost;
+import dev.parley.coordination.process.kind.InstalledKinds;
+import dev.parley.http.api.config.ConfigResource;
+import dev.parley.http.api.kv.KeyResource;
+import dev.parley.http.api.process.ProcessResource;
+import dev.parley.http.api.process.ProcessService;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.message.HeapShare;
+import dev.parley.http.message.Request;
+import dev.parley.http.message.RequestLimits;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.replica.SingleNode;
+import io.javalin.http.servlet.JavalinServlet;
+import java.io.InputStream;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Javalin serves the ordinary routes, and none of its own conventions changes what a request means. */
+class JavalinRoutesTest {
+    /** The classes that were on the stack when a command was submitted. */
+    private static final Set<String> SUBMITTERS = ConcurrentHashMap.newKeySet();
+
+    private static SingleNode node;
+    private static TestServer server;
+
+    @BeforeAll
+    static void start() {
+        node = SingleNode.start();
+        Replica observed = (Replica) Proxy.newProxyInstance(
+                Replica.class.getClassLoader(), new Class<?>[] {Replica.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("submit")) {
+                        StackWalker.getInstance().forEach(frame -> SUBMITTERS.add(frame.getClassName()));
+                    }
+                    return method.invoke(node.replica(), arguments);
+                });
+        server = TestServer.of(TestServer.listen(observed, new ProcessService() {
+            @Override
+            public Kinds kinds() {
+                return InstalledKinds.with(List.of());
+            }
+
+            @Override
+            public Optional<ProcessHost> host() {
+                return Optional.empty();
+            }
+        }));
+    }
+
+    @AfterAll
+    static void stop() {
+        assertEquals(0, server.http().faults());
+        server.close();
+        node.close();
+    }
+
+    @BeforeEach
+    void forgetSubmitters() {
+        SUBMITTERS.clear();
+    }
+
+    private static boolean submittedThrough(Class<?> type) {
+        return SUBMITTERS.contains(type.getName());
+    }
+
+    @Test
+    void aChangeOfTheConfigurationPassesThroughJavalin() {
+        HttpReply reply = server.put("/v1/config/db/host", "\"db.example\"");
+
+        assertEquals(201, reply.status(), reply::toString);
+        assertTrue(submittedThrough(JavalinServlet.class) && submittedThrough(ConfigResource.class));
+    }
+
+    @Test
+    void theRegistrationOfASingletonPassesThroughJavalin() {
+        HttpReply reply = server.post(
+                "/v1/singletons",
+                "{\"name\":\"one\",\"kind\":\"heartbeat\",\"arguments\":{\"key\":\"beat\"},\"wait_for\":\"none\"}");
+
+        assertEquals(202, reply.status(), reply::toString);
+        assertTrue(submittedThrough(JavalinServlet.class) && submittedThrough(ProcessResource.class));
+    }
+
+    @Test
+    void aWriteOfAKeyDoesNotPassThroughJavalin() {
+        assertEquals(201, server.put("/v1/kv/a", "x").status());
+
+        assertTrue(submittedThrough(KeyResource.class));
+        assertFalse(submittedThrough(JavalinServlet.class));
+    }
+
+    @Test
+    void noRouteOfTheConfigurationOrOfProcessesIsDirectExceptTheirStreams() {
+        Set<String> direct = TestServer.routes().stream()
+                .filter(Route::isDirect)
+                .map(Route::template)
+                .filter(template -> template.matches("/v1/(config|singletons|processes).*"))
+                .collect(Collectors.toSet());
+
+        assertEquals(Set.of("/v1/config-watch", "/v1/processes/<name>/logs"), direct);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "slash%2Fb, slash/b",
+        "double//b, double//b",
+        "dots/../b, dots/../b",
+        "plus+b, plus+b",
+        "semi;jsessionid=1, semi;jsessionid=1",
+        "twice%2541, twice%41",
+        "caf%C3%A9, café",
+        "line%E2%80%A8b, line\u2028b"
+    })
+    void aPathReachesItsHandlerAsItWasSent(String sent, String path) {
+        HttpReply reply = server.put("/v1/config/" + sent, "1");
+
+        assertEquals(path, reply.json().path("path").asText(), reply::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a%u0041", "a%FF", ""})
+    void aMalformedPathIsRefusedByItsHandler(String sent) {
+        assertEquals("malformed-key", server.put("/v1/config/" + sent, "1").problem());
+    }
+
+    @Test
+    void aBrokenEscapeIsRefusedByJetty() {
+        assertEquals("malformed-request", server.put("/v1/config/%zz", "1").problem());
+    }
+
+    @Test
+    void aHeaderCannotTurnAReadIntoAWrite() {
+        server.put("/v1/config/kept", "1");
+
+        HttpReply reply = server.get("/v1/config/kept", "X-HTTP-Method-Override: DELETE");
+
+        assertEquals("1", reply.body());
+        assertEquals(200, server.get("/v1/config/kept").status());
+    }
+
+    @Test
+    void aHeaderOfWebSocketsDoesNotDivertARequest() {
+        assertEquals(200, server.get("/v1/config", "Sec-WebSocket-Version: 13").status());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PATCH", "BEFORE", "BEFORE_MATCHED", "get"})
+    void anUnsupportedMethodIsRefusedWithTheSupportedOnes(String method) {
+        HttpReply reply = server.send(method, "/v1/singletons", "");
+
+        assertEquals(405, reply.status(), reply::toString);
+        assertEquals(Optional.of("POST, OPTIONS"), reply.header("Allow"));
+    }
+
+    @Test
+    void thePathAloneSelectsTheRoute() {
+        assertEquals(405, server.get("/v1/processes/one:stop").status());
+    }
+
+    @Test
+    void aRequestHasNoCallerUntilItIsAuthenticated() {
+        Request.Client client = new Request.Client() {
+            @Override
+            public InputStream body() {
+                return InputStream.nullInputStream();
+            }
+
+            @Override
+            public boolean isGone() {
+                return false;
+            }
+        };
+        var head = new Request.Head("GET", "/v1/config", "", false, List.of());
+        var request = new ApiRequest(head, "r", client, RequestLimits.AGREED, HeapShare.UNBOUNDED, () -> 0);
+
+        assertThrows(IllegalStateException.class, request::caller);
+        assertThrows(IllegalStateException.class, request::replica);
+    }
+}
