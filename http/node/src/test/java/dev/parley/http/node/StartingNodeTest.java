@@ -113,6 +113,7 @@ final class StartingNodeTest {
                 "Bearer " + new ObjectMapper().readTree(made).path("token").asText()
             };
             assertEquals(204, send("PUT /v1/access {\"mode\":\"enforce\"}").statusCode());
+            assertEquals(200, send("GET /v1/backup", ann).statusCode()); // flushes the tables
         }
         try (Node node = start(false)) {
             assertAllRefused();
