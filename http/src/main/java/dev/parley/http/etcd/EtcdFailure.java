@@ -119,7 +119,7 @@ public final class EtcdFailure extends RuntimeException {
             case NO_QUORUM -> noLeader().passes();
             case QUEUE_FULL, LOG_FULL ->
                 etcd(Code.RESOURCE_EXHAUSTED, "too many requests").passes();
-            case DISK_FULL -> noSpace();
+            case DISK_FULL, ENSEMBLE_QUOTA -> noSpace();
             case TOO_LARGE -> tooLarge();
             case UPGRADE_UNFINISHED -> etcd(Code.UNAVAILABLE, "not capable");
             case TIMED_OUT -> timedOut();

@@ -54,6 +54,7 @@ public enum ProblemType {
     TOO_FEW_VOTES(503, "too-few-votes", "Too few members voted in time"),
     KEY_MISSING(503, "key-missing", "The node lacks the key for a secret"),
     BROKEN(503, "broken", "The node found an invariant broken"),
+    ZOOKEEPER_QUOTA(507, "zookeeper-quota", "ZooKeeper's quota is used up"),
     DISK_FULL(507, "disk-full", "The disk is nearly full"),
     GUARDED(428, "guarded", "A guard asks for a fence"),
     FENCED(409, "fenced", "The fence is not held"),

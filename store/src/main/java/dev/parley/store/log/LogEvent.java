@@ -2,6 +2,7 @@ package dev.parley.store.log;
 
 import dev.parley.store.data.Bytes;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** What a {@link ReplicatedLog} has to say. */
 public sealed interface LogEvent {
@@ -23,6 +24,13 @@ public sealed interface LogEvent {
 
     /** This send definitely stored nothing; the segment was sealed under it. The same entry may be sent again. */
     record AppendRefused(long ticket) implements LogEvent {}
+
+    /**
+     * The log's storage has reached a quota that others have set. {@link Suspended} follows, and {@link Connected} when there is some room.
+     *
+     * @param refused the send that definitely stored nothing; empty when the log's own bookkeeping was refused
+     */
+    record QuotaExceeded(OptionalLong refused) implements LogEvent {}
 
     /** Every append that anybody was told of before the request is at {@code index} or below. */
     record ReadIndex(long ticket, LogIndex index) implements LogEvent {}

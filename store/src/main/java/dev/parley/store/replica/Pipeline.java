@@ -35,11 +35,15 @@ import java.util.UUID;
  * another writer.
  */
 final class Pipeline {
-    /** A batch from its numbering to its application. Its bytes never change, whatever happens to a send of it. */
+    /** A batch from its numbering to its application. Its bytes never change while a copy of it may be applied. */
     private static final class NumberedBatch {
         private final long number;
-        private final Bytes content;
-        private final List<PendingRequest> proposals;
+        private Bytes content;
+        private List<PendingRequest> proposals;
+
+        /** Whether a copy may be in the log at an unknown index. */
+        private boolean mayBeStored;
+
         private int sends;
         private long lastTicket;
         private int sendsInFlight;
@@ -255,9 +259,33 @@ final class Pipeline {
     void failed(long ticket) {
         if (answered(ticket) instanceof Send.OfBatch(long sent, NumberedBatch batch)) {
             batch.failed();
+            batch.mayBeStored = true;
             count(batch, -1);
         }
         barriers.failed(ticket);
+    }
+
+    /**
+     * The log has no room for a send. If no other copy of its batch can be applied, the batch is emptied: it keeps its number, so that later
+     * batches find no gap, and no longer stands in the way of the entries that trim the log.
+     *
+     * @return the proposals that were withdrawn, and will never be applied
+     */
+    List<PendingRequest> withdraw(long ticket, long appliedIndex, long wallMillis) {
+        Send send = answered(ticket);
+        barriers.failed(ticket);
+        if (!(send instanceof Send.OfBatch(long sent, NumberedBatch batch))) {
+            return List.of();
+        }
+        batch.failed();
+        count(batch, -1);
+        if (batch.mayBeStored || batch.isUnderWay(appliedIndex) || !unresolved.contains(batch)) {
+            return List.of();
+        }
+        List<PendingRequest> withdrawn = batch.proposals;
+        batch.proposals = List.of();
+        batch.content = EntryCodec.encodeBatch(writer, batch.number(), wallMillis, List.of());
+        return withdrawn;
     }
 
     private Send answered(long ticket) {

@@ -167,6 +167,8 @@ public interface Replica {
         LOG_FULL,
         /** The disk is nearly full, and the command takes space. */
         DISK_FULL,
+        /** An external ZooKeeper's hard quota has no room for the entry. */
+        ENSEMBLE_QUOTA,
         /** The command is larger than one log entry may be. */
         TOO_LARGE,
         /** The command is newer than what all members read; those that do not must be upgraded first. */

@@ -163,6 +163,10 @@ final class ReplicaCore {
             case LogEvent.Appended(long ticket, var index) -> onAppended(ticket, index.value());
             case LogEvent.AppendLost(long ticket) -> onFailed(ticket);
             case LogEvent.AppendRefused(long ticket) -> onFailed(ticket);
+            case LogEvent.QuotaExceeded(var refused) -> {
+                session.onQuotaExceeded();
+                refused.ifPresent(this::onOverQuota);
+            }
             case LogEvent.ReadIndex(long ticket, var index) -> onReadIndex(ticket, index.value());
             case LogEvent.Entries(List<StoredEntry> entries) -> onEntries(entries);
             case LogEvent.EndReached ignored -> {
@@ -293,6 +297,13 @@ final class ReplicaCore {
     private void onFailed(long ticket) {
         pipeline.failed(ticket);
         session.onFailed(ticket);
+    }
+
+    private void onOverQuota(long ticket) {
+        session.onFailed(ticket);
+        for (PendingRequest withdrawn : pipeline.withdraw(ticket, appliedIndex(), wallMillis)) {
+            withdrawn.answer(new Result.NotApplied(Refusal.ENSEMBLE_QUOTA));
+        }
     }
 
     // -- applying -------------------------------------------------------------------------------------------------

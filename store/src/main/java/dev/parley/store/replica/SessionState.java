@@ -9,6 +9,7 @@ final class SessionState {
     private SessionPhase phase = new SessionPhase.Away();
     private boolean connected;
     private boolean servedOnce;
+    private boolean overQuota;
     private long lastServedNanos;
     private long lastConnectedNanos;
 
@@ -39,6 +40,7 @@ final class SessionState {
     boolean onConnected(long session, long nowNanos) {
         noteAbsence(nowNanos);
         connected = true;
+        overQuota = false;
         if (session == phase.session()) {
             return false;
         }
@@ -54,6 +56,11 @@ final class SessionState {
             lastConnectedNanos = nowNanos;
         }
         connected = false;
+    }
+
+    /** Holds until the log is connected again. */
+    void onQuotaExceeded() {
+        overQuota = true;
     }
 
     /** How long the log is out of reach; 0 when it is not. */
@@ -122,6 +129,9 @@ final class SessionState {
 
     /** Why what needs the log is refused; empty while it is served, and in an absence that may soon be over. */
     Optional<Refusal> unavailability(long nowNanos) {
+        if (overQuota) {
+            return Optional.of(Refusal.ENSEMBLE_QUOTA);
+        }
         if (isPresent() || servedOnce && nowNanos - lastServedNanos <= graceNanos) {
             return Optional.empty();
         }

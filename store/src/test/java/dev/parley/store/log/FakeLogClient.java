@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -37,6 +38,7 @@ public final class FakeLogClient implements ReplicatedLog {
     private int connection;
 
     private int segmentKnown;
+    private volatile int freeBytes = Integer.MAX_VALUE;
     private boolean asking;
     private long visible;
     private long nextArrivalNanos;
@@ -70,6 +72,11 @@ public final class FakeLogClient implements ReplicatedLog {
                 connect();
             }
         }
+    }
+
+    /** Refuses larger entries from now on, as a hard quota does. The connection then ends, until {@link #reconnect}. */
+    public void quotaLeaves(int bytes) {
+        freeBytes = bytes;
     }
 
     /** The session ends; the next connection begins a new one. */
@@ -181,6 +188,13 @@ public final class FakeLogClient implements ReplicatedLog {
             fromServer("refused", () -> {
                 segmentKnown = log.segment();
                 answer(flight, new LogEvent.AppendRefused(flight.ticket));
+            });
+            return;
+        }
+        if (flight.entry.size() > freeBytes) {
+            fromServer("over quota", () -> {
+                answer(flight, new LogEvent.QuotaExceeded(OptionalLong.of(flight.ticket)));
+                disconnect();
             });
             return;
         }

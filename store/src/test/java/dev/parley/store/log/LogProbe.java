@@ -132,6 +132,7 @@ public final class LogProbe implements AutoCloseable {
             case LogEvent.AppendRefused(long ticket) -> remember(ticket, event);
             case LogEvent.Connected ignored -> {}
             case LogEvent.Suspended ignored -> {}
+            case LogEvent.QuotaExceeded exceeded -> exceeded.refused().ifPresent(ticket -> remember(ticket, event));
             case LogEvent.ReadIndex ignored -> {}
             case LogEvent.Entries ignored -> {}
             case LogEvent.EndReached ignored -> {}

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
@@ -54,6 +55,9 @@ final class Appender {
     private long segment = -1;
     private long base;
 
+    /** The size of an entry that the hard quota refused on the current link; 0 if there is none. */
+    private int refusedBytes;
+
     /**
      * @param ids as which the sessions authenticate
      * @param onStored told the index of each entry stored
@@ -91,6 +95,7 @@ final class Appender {
     void disconnected() {
         state = State.DOWN;
         announced = false;
+        refusedBytes = 0;
         inFlight.forEach(ticket -> context.emit(new LogEvent.AppendLost(ticket)));
         inFlight.clear();
         while (!held.isEmpty()) {
@@ -140,10 +145,14 @@ final class Appender {
                 context.broken("no-access", "the ensemble refuses this cluster's secret");
             }
             case QUOTAEXCEEDED -> {
-                context.emit(new LogEvent.AppendRefused(ticket));
-                onQuotaExceeded.accept(bytes);
+                context.emit(new LogEvent.QuotaExceeded(OptionalLong.of(ticket)));
+                refusedBytes = bytes;
             }
             default -> context.emit(new LogEvent.AppendLost(ticket));
+        }
+        // Ending the link earlier would turn the certain answers to the other appends into unknown ones.
+        if (refusedBytes > 0 && inFlight.isEmpty()) {
+            onQuotaExceeded.accept(refusedBytes);
         }
         announceWhenReady();
     }
@@ -260,6 +269,7 @@ final class Appender {
                                 adopt(next);
                             } else if (code == Code.QUOTAEXCEEDED) {
                                 rollAttempts = 0;
+                                context.emit(new LogEvent.QuotaExceeded(OptionalLong.empty()));
                                 onQuotaExceeded.accept(opened.length);
                             } else if (code != Code.CONNECTIONLOSS && code != Code.SESSIONEXPIRED) {
                                 rollAgain(link, rc); // somebody else was first

@@ -9,10 +9,14 @@ import org.apache.zookeeper.ZooKeeper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits until ZooKeeper's hard quota has room for a znode that it refused. On the strand. */
+/**
+ * Waits until ZooKeeper's hard quota has room for a small entry. The replica has withdrawn the large one, and the small entries that trim
+ * the log are what makes room. On the strand.
+ */
 final class QuotaWait {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaWait.class);
     private static final long TRIAL_EVERY_MILLIS = 1_000;
+    private static final int SMALL_ENTRY_BYTES = 4 << 10;
     private static final int IMPOSSIBLE_VERSION = Integer.MAX_VALUE;
 
     private final LogContext context;
@@ -30,7 +34,7 @@ final class QuotaWait {
                 .addKeyValue("bytes", bytes)
                 .log(
                         "ZooKeeper's hard quota refuses the log's next entry; this node is not ready until the quota has room");
-        tryLater(handle, bytes, generation, onRoom);
+        tryLater(handle, Math.min(bytes, SMALL_ENTRY_BYTES), generation, onRoom);
     }
 
     void cancel() {

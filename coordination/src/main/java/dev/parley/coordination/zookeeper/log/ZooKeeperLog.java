@@ -174,8 +174,7 @@ public final class ZooKeeperLog implements ReplicatedLog {
     }
 
     /**
-     * No later entry of this node can be applied before the refused one, so the log is as good as out of reach. The replica then refuses
-     * requests instead of letting them time out. The collector goes on, because deleting makes room.
+     * Pauses, or the replica would send again at once what it cannot withdraw. The collector goes on, because deleting makes room.
      */
     private void onQuotaExceeded(int bytes) {
         context.link().ifPresent(link -> {

@@ -9,6 +9,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +70,7 @@ final class HardQuotaTest {
         LogEvent.Connected connected = node.next(LogEvent.Connected.class);
         freeBytes = 1_000;
         node.log().append(1, Bytes.wrap(new byte[2_000]));
-        assertEquals(new LogEvent.AppendRefused(1), node.next());
+        assertEquals(new LogEvent.QuotaExceeded(OptionalLong.of(1)), node.next());
         node.next(LogEvent.Suspended.class);
         assertTrue(refusals.tryAcquire(2, RecordedLog.WAIT_SECONDS, TimeUnit.SECONDS), "the append and a trial");
         node.log().append(2, Bytes.utf8("small"));
@@ -87,5 +88,15 @@ final class HardQuotaTest {
                         new Ensemble.External(address), TestConnections.CONFIG, new UUID(0, 1))
                 .orElseThrow();
         assertTrue(bytes >= EntrySizeProbe.ENTRY_BYTES_WANTED, bytes + " bytes");
+    }
+
+    @Test
+    void smallEntriesPassAfterALargeOneWasRefused() {
+        LogEvent.Connected connected = node.next(LogEvent.Connected.class);
+        freeBytes = 10_000;
+        node.log().append(1, Bytes.wrap(new byte[50_000]));
+        node.await(LogEvent.Suspended.class);
+        assertEquals(connected, node.next());
+        assertEquals(new LogIndex(1), node.append(2, "trim"));
     }
 }

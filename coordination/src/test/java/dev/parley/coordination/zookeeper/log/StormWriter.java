@@ -69,6 +69,7 @@ final class StormWriter implements AutoCloseable {
                 hinted = true;
             }
             case LogEvent.Suspended() -> connected = false;
+            case LogEvent.QuotaExceeded exceeded -> expect(false, "these servers have no quota");
             case LogEvent.Appended(long ticket, LogIndex index) -> {
                 answered(ticket);
                 stored.put(ticket, index);

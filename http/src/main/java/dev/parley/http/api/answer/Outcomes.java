@@ -349,6 +349,11 @@ public final class Outcomes {
                 Problem.of(
                         ProblemType.DISK_FULL,
                         "The disk of this node is nearly full; it takes nothing that needs room.");
+            case ENSEMBLE_QUOTA ->
+                Problem.of(
+                        ProblemType.ZOOKEEPER_QUOTA,
+                        "ZooKeeper's hard quota for this cluster is used up. Trimming the log frees some of it; if this"
+                                + " lasts, have the quota raised.");
             case TOO_LARGE ->
                 Problem.of(ProblemType.BODY_TOO_LARGE, "The command is larger than one log entry may be.");
             case UPGRADE_UNFINISHED ->
