@@ -195,6 +195,23 @@
   # A duration, PARLEY_ZOOKEEPER_SESSION_TIMEOUT
   #session-timeout: 6s
 
+  #sasl:
+    # The user or Kerberos principal that logs in to an external ZooKeeper. Needs password-file or keytab.
+    # Text, PARLEY_ZOOKEEPER_SASL_USER
+    #user:
+
+    # A file whose first line is that user's password.
+    # A path, PARLEY_ZOOKEEPER_SASL_PASSWORD_FILE
+    #password-file:
+
+    # The Kerberos keytab of that principal.
+    # A path, PARLEY_ZOOKEEPER_SASL_KEYTAB
+    #keytab:
+
+    # With Kerberos, the servers' principals are <service>/<host>.
+    # A name, PARLEY_ZOOKEEPER_SASL_SERVICE
+    #service: zookeeper
+
   #embedded:
     # The number of this node in the list of peers. Without peers: 1.
     # A number, PARLEY_ZOOKEEPER_EMBEDDED_SERVER_ID

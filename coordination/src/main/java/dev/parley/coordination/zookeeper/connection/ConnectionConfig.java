@@ -3,6 +3,7 @@ package dev.parley.coordination.zookeeper.connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How a node connects.
@@ -13,14 +14,20 @@ import java.util.Map;
  * @param otherSecrets open what was created with them, while the cluster exchanges its secret; see {@link SecretExchange}
  * @param sessionTimeout how long a silent node keeps its place; the ensemble may cut it to its own limits
  * @param tls settings of ZooKeeper's client, see {@link dev.parley.coordination.zookeeper.server.ZooKeeperTls#client}
+ * @param account empty: no SASL login, or that of a JAAS file
  */
 public record ConnectionConfig(
-        String namespace, String secret, List<String> otherSecrets, Duration sessionTimeout, Map<String, String> tls) {
+        String namespace,
+        String secret,
+        List<String> otherSecrets,
+        Duration sessionTimeout,
+        Map<String, String> tls,
+        Optional<SaslAccount> account) {
     public static final Duration SESSION_TIMEOUT_DEFAULT = Duration.ofSeconds(6);
 
     /** In plain text, with one secret. */
     public ConnectionConfig(String namespace, String secret, Duration sessionTimeout) {
-        this(namespace, secret, List.of(), sessionTimeout, Map.of());
+        this(namespace, secret, List.of(), sessionTimeout, Map.of(), Optional.empty());
     }
 
     public ConnectionConfig {

@@ -3,6 +3,7 @@ package dev.parley.coordination.zookeeper.connection;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.data.ACL;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +30,14 @@ public final class EnsembleAccess {
     public static boolean close(EnsembleConnection connection) {
         CuratorFramework curator = connection.curator();
         try {
-            if (curator.getACL().forPath(ROOT).equals(connection.acl())) {
+            List<ACL> root = curator.getACL().forPath(ROOT);
+            if (root.equals(connection.acl())) {
                 return true;
             }
+            // Earlier releases closed the root without admitting the derived password.
+            boolean isClosed = connection.acl().containsAll(root);
             for (String parent : above(connection.path(""))) {
-                if (curator.getChildren().forPath(parent).size() > 1) {
+                if (!isClosed && curator.getChildren().forPath(parent).size() > 1) {
                     return leftOpen("other clusters use the ZooKeeper servers of this one");
                 }
             }

@@ -7,7 +7,6 @@ import dev.parley.coordination.zookeeper.server.ServingMember;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +17,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.ACLProvider;
 import org.apache.curator.retry.BoundedExponentialBackoffRetry;
 import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
@@ -48,6 +48,9 @@ public final class EnsembleConnection implements AutoCloseable {
 
     private volatile PasswordDigest digest = PasswordDigest.ofThisProcess();
 
+    /** See {@link DerivedPassword}. Never goes back to false. */
+    private volatile boolean sendsSecret;
+
     // Guarded by lock.
     private Handle current = Handle.NONE;
     private long session;
@@ -61,6 +64,7 @@ public final class EnsembleConnection implements AutoCloseable {
         this.ensemble = ensemble;
         this.target = ensemble;
         this.config = config;
+        this.sendsSecret = ensemble instanceof Ensemble.Embedded;
         this.sessionTimeout = config.sessionTimeout();
         this.curator = CuratorFrameworkFactory.builder()
                 .connectString(ensemble.connectString())
@@ -86,6 +90,17 @@ public final class EnsembleConnection implements AutoCloseable {
     /** Everything below the configured namespace: use {@link #path}. */
     public CuratorFramework curator() {
         return curator;
+    }
+
+    /** The client of the current session, without Curator's retries. */
+    public ZooKeeper handle() throws KeeperException, InterruptedException {
+        try {
+            return curator.getZookeeperClient().getZooKeeper();
+        } catch (KeeperException | InterruptedException failure) {
+            throw failure;
+        } catch (Exception failure) {
+            throw new IllegalStateException("Curator has no handle", failure);
+        }
     }
 
     /** The absolute path of {@code below}, which starts with a slash. */
@@ -131,8 +146,33 @@ public final class EnsembleConnection implements AutoCloseable {
 
     /** What every znode of the cluster is created with. */
     public List<ACL> acl() {
-        // ZooKeeper asks the list whether it contains null, which List.of does not answer.
-        return Collections.singletonList(new ACL(ZooDefs.Perms.ALL, digest.id(config.secret())));
+        return aclOf(passwordsOf(config.secret()));
+    }
+
+    List<ACL> derivedAcl() {
+        return aclOf(Stream.of(DerivedPassword.of(config.secret())));
+    }
+
+    private List<ACL> aclOf(Stream<String> passwords) {
+        // ZooKeeper asks the list whether it contains null, which Stream.toList answers and List.of does not.
+        return passwords
+                .map(password -> new ACL(ZooDefs.Perms.ALL, digest.id(password)))
+                .toList();
+    }
+
+    /** Whether sessions authenticate with the cluster's secret as well as with the {@link DerivedPassword}. */
+    public boolean sendsSecret() {
+        return sendsSecret;
+    }
+
+    void sendSecret() throws KeeperException, InterruptedException {
+        sendsSecret = true; // first, so that a handle that replaces this one authenticates with it too
+        authenticate(handle(), secrets());
+    }
+
+    private static void authenticate(ZooKeeper session, Stream<String> passwords) {
+        passwords.forEach(
+                password -> session.addAuthInfo("digest", credentials(password).getBytes(UTF_8)));
     }
 
     /**
@@ -142,14 +182,34 @@ public final class EnsembleConnection implements AutoCloseable {
      * @return false if the ACL names none of this node's secrets; nothing changes then
      */
     public boolean adoptDigestOf(List<ACL> stored) {
-        Optional<PasswordDigest> used = PasswordDigest.usedIn(stored, secrets().toList());
+        Optional<PasswordDigest> used =
+                PasswordDigest.usedIn(stored, passwords().toList());
         used.ifPresent(found -> digest = found);
         return used.isPresent();
     }
 
-    /** As whom each session authenticates: one for each secret, and first that of {@link #acl}. */
+    /** As whom each session authenticates: one for each password, and first those of {@link #acl}. */
     public List<Id> ids() {
+        return passwords().map(digest::id).toList();
+    }
+
+    List<Id> secretIds() {
         return secrets().map(digest::id).toList();
+    }
+
+    List<Id> idsOfOtherSecrets() {
+        return config.otherSecrets().stream()
+                .flatMap(this::passwordsOf)
+                .map(digest::id)
+                .toList();
+    }
+
+    private Stream<String> passwords() {
+        return secrets().flatMap(this::passwordsOf);
+    }
+
+    private Stream<String> passwordsOf(String secret) {
+        return sendsSecret ? Stream.of(secret, DerivedPassword.of(secret)) : Stream.of(DerivedPassword.of(secret));
     }
 
     private Stream<String> secrets() {
@@ -288,9 +348,7 @@ public final class EnsembleConnection implements AutoCloseable {
                     false,
                     new FastRetryHosts(ensemble, EnsembleConnection.this::beginAttempt),
                     clientConfig);
-            secrets()
-                    .forEach(secret ->
-                            made.addAuthInfo("digest", credentials(secret).getBytes(UTF_8)));
+            authenticate(made, passwords());
             handle.made().complete(made);
             return made;
         }
@@ -314,7 +372,7 @@ public final class EnsembleConnection implements AutoCloseable {
         ZKClientConfig config = new ZKClientConfig();
         connection.tls().forEach(config::setProperty);
         config.setProperty(ZKClientConfig.JUTE_MAXBUFFER, Integer.toString(JvmSettings.PACKET_BYTES_MAX));
-        SaslLogin.configure(config, ensemble);
+        SaslLogin.configure(config, ensemble, connection.account());
         return config;
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.coordination.zookeeper.connection;
 
 import java.util.Arrays;
+import java.util.Optional;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -9,14 +10,18 @@ import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The SASL login of ZooKeeper's client, which the operator describes in a JAAS file. */
+/** The SASL login of ZooKeeper's client, which the operator describes in the settings or in a JAAS file. */
 final class SaslLogin {
     private static final Logger LOG = LoggerFactory.getLogger(SaslLogin.class);
     private static final String FILE_PROPERTY = "java.security.auth.login.config";
 
     private SaslLogin() {}
 
-    static void configure(ZKClientConfig client, Ensemble ensemble) {
+    static void configure(ZKClientConfig client, Ensemble ensemble, Optional<SaslAccount> account) {
+        if (account.isPresent()) {
+            use(client, account.get());
+            return;
+        }
         // Without a login configuration SASL cannot succeed, and trying costs time at every start.
         boolean hasFile = System.getProperty(FILE_PROPERTY) != null;
         client.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, Boolean.toString(hasFile));
@@ -27,6 +32,15 @@ final class SaslLogin {
                 LOG.atWarn().addKeyValue("why", unreadable.getMessage()).log("could not read the JAAS file");
             }
         }
+    }
+
+    private static void use(ZKClientConfig client, SaslAccount account) {
+        client.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "true");
+        client.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, JaasSections.install(account));
+        if (account instanceof SaslAccount.Kerberos kerberos) {
+            client.setProperty(ZKClientConfig.ZK_SASL_CLIENT_USERNAME, kerberos.service());
+        }
+        allowPassword(client, Configuration.getConfiguration());
     }
 
     /**

@@ -41,13 +41,14 @@ public final class SecretExchange {
      * @return whether it is done; if not, the log says why
      */
     public static boolean handOver(EnsembleConnection connection, boolean ownsEnsemble) {
-        List<Id> others = connection.ids().stream().skip(1).toList();
-        if (others.isEmpty()) {
-            return true;
-        }
+        List<Id> others = connection.idsOfOtherSecrets();
+        return others.isEmpty() || replace(connection, others, connection.acl(), ownsEnsemble);
+    }
+
+    /** Gives {@code acl} to each znode whose ACL names one of {@code others}. */
+    static boolean replace(EnsembleConnection connection, List<Id> others, List<ACL> acl, boolean ownsEnsemble) {
         try {
-            var exchange = new SecretExchange(
-                    connection.curator().getZookeeperClient().getZooKeeper(), connection.acl(), others);
+            var exchange = new SecretExchange(connection.handle(), acl, others);
             exchange.handOverTrees(List.of(connection.path("")));
             if (ownsEnsemble) {
                 exchange.handOver(EnsembleAccess.paths(connection));
@@ -56,7 +57,7 @@ public final class SecretExchange {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return false;
-        } catch (Exception failure) { // Curator does not say which
+        } catch (ExecutionException | KeeperException failure) {
             LOG.atWarn()
                     .addKeyValue("why", String.valueOf(failure))
                     .log("ZooKeeper has not given everything to the first secret yet");

@@ -1,7 +1,7 @@
 package dev.parley.coordination.zookeeper.log;
 
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.StatsTrack;
@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the log below a hard quota of an external ensemble. Trimming the log takes entries too, so a cluster that reaches the quota cannot
- * free any space. Below its own limit, it refuses the writes of clients in time and goes on trimming.
+ * Keeps the log below a hard quota of an external ensemble. Trimming the log takes entries too, so a cluster that fills the quota to the last
+ * byte cannot free any space. Below its own limit, it refuses the writes of clients in time and goes on trimming.
  */
 public final class EnsembleQuota {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleQuota.class);
@@ -28,38 +28,52 @@ public final class EnsembleQuota {
         if (!connection.isExternal()) {
             return configured;
         }
-        // ZooKeeper allows only one quota on the way from the root to a znode.
-        for (String path = connection.path("/log"); !path.isEmpty(); path = path.substring(0, path.lastIndexOf('/'))) {
-            OptionalLong quota = hardBytes(connection, path);
-            if (quota.isPresent() && quota.getAsLong() / 2 < configured) {
-                long lowered = Math.min(configured, Math.max(LOG_BYTES_MIN, quota.getAsLong() / 2));
-                LOG.atWarn()
-                        .addKeyValue("path", path)
-                        .addKeyValue("quota_bytes", quota.getAsLong())
-                        .addKeyValue("log_bytes_max", lowered)
-                        .log("ZooKeeper's hard quota lowers the limit of the log");
-                return lowered;
-            }
+        Optional<HardLimits> tight = find(connection).filter(limits -> limits.isTightFor(configured));
+        if (tight.isEmpty()) {
+            return configured;
         }
-        return configured;
+        long lowered = Math.min(configured, Math.max(LOG_BYTES_MIN, tight.get().bytes() / 2));
+        LOG.atWarn()
+                .addKeyValue("path", tight.get().path())
+                .addKeyValue("quota_bytes", tight.get().bytes())
+                .addKeyValue("log_bytes_max", lowered)
+                .log("ZooKeeper's hard quota lowers the limit of the log");
+        return lowered;
     }
 
-    private static OptionalLong hardBytes(EnsembleConnection connection, String path) {
+    /** A limit that is not set is negative. */
+    public record HardLimits(String path, long bytes, long znodes) {
+        public boolean isTightFor(long logBytesMax) {
+            return bytes >= 0 && bytes / 2 < logBytesMax;
+        }
+    }
+
+    static Optional<HardLimits> find(EnsembleConnection connection) {
+        // ZooKeeper allows only one quota on the way from the root to a znode.
+        for (String path = connection.path("/log"); !path.isEmpty(); path = path.substring(0, path.lastIndexOf('/'))) {
+            Optional<HardLimits> limits = limitsAt(connection, path);
+            if (limits.isPresent()) {
+                return limits;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<HardLimits> limitsAt(EnsembleConnection connection, String path) {
         try {
-            long bytes =
-                    new StatsTrack(connection.curator().getData().forPath(Quotas.limitPath(path))).getByteHardLimit();
-            return bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes);
+            var quota = new StatsTrack(connection.curator().getData().forPath(Quotas.limitPath(path)));
+            return Optional.of(new HardLimits(path, quota.getByteHardLimit(), quota.getCountHardLimit()));
         } catch (KeeperException.NoNodeException none) {
-            return OptionalLong.empty();
+            return Optional.empty();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return OptionalLong.empty();
+            return Optional.empty();
         } catch (Exception failure) { // Curator does not say which
             LOG.atInfo()
                     .addKeyValue("path", path)
                     .addKeyValue("why", String.valueOf(failure))
                     .log("could not read ZooKeeper's quota");
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.coordination.zookeeper.log;
 
 import dev.parley.coordination.zookeeper.connection.ConnectionConfig;
+import dev.parley.coordination.zookeeper.connection.DerivedPassword;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.coordination.zookeeper.server.JvmSettings;
@@ -91,11 +92,15 @@ public final class EntrySizeProbe {
                 if (!connection.awaitConnected(CONNECT_MILLIS_MAX)) {
                     return OptionalInt.empty();
                 }
+                DerivedPassword.fallBackIfNeeded(connection);
                 // A path of its own: what the one before made may be there as long as its session.
                 if (takes(connection, connection.path("/probe-" + probe + "-" + attempt), bytes)) {
                     return OptionalInt.of(bytes);
                 }
             } catch (KeeperException unanswered) {
+                return OptionalInt.empty();
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
                 return OptionalInt.empty();
             }
         }

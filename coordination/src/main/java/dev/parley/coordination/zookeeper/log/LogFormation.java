@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.log;
 
+import dev.parley.coordination.zookeeper.connection.DerivedPassword;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.store.log.LogIndex;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -224,7 +224,12 @@ public final class LogFormation {
 
         private void createParents(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
             if (connection.isExternal()) {
+                // Asking the peers takes time, in which embedded servers may have founded the log.
+                DerivedPassword.fallBackIfNeeded(connection);
                 learnDigest(zooKeeper, logs);
+            }
+            if (!connection.sendsSecret()) {
+                createMissing(zooKeeper, connection.path(DerivedPassword.MARKER));
             }
             createMissing(zooKeeper, logs);
         }
@@ -286,45 +291,41 @@ public final class LogFormation {
                 return false;
             } catch (KeeperException.ConnectionLossException ambiguous) {
                 // Either it is there now, or it is not: the name is ours alone.
-                return inUse(handle(), new Stat()).equals(Optional.of(log));
+                return inUse(connection.handle(), new Stat()).equals(Optional.of(log));
             }
         }
 
         private ZooKeeper checkedHandle() throws KeeperException, InterruptedException {
-            ZooKeeper zooKeeper = handle();
+            ZooKeeper zooKeeper = connection.handle();
             if (connection.isExternal()) {
-                checkServer(zooKeeper, CHECK_ATTEMPTS_MAX);
+                checkServer(zooKeeper);
+                DerivedPassword.fallBackIfNeeded(connection);
             }
             return zooKeeper;
         }
+    }
 
-        private void checkServer(ZooKeeper zooKeeper, int attemptsLeft) throws KeeperException, InterruptedException {
-            try {
-                // This request came with 3.6, like the persistent watches that the log needs, and has no effect.
-                zooKeeper.getEphemerals(logs);
-            } catch (KeeperException.UnimplementedException tooOld) {
-                throw UnmetRequirement.version();
-            } catch (KeeperException.SessionClosedRequireAuthException | KeeperException.AuthFailedException refused) {
-                throw UnmetRequirement.login();
-            } catch (KeeperException.ConnectionLossException closed) {
-                // A server closes the connection after each refusal, which must not hide the reason from the next
-                // check.
-                if (attemptsLeft == 1) {
-                    throw closed;
-                }
-                checkServer(zooKeeper, attemptsLeft - 1);
-            }
-        }
+    /** @throws UnmetRequirement if the server is too old, or refuses the login */
+    static void checkServer(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+        checkServer(zooKeeper, CHECK_ATTEMPTS_MAX);
+    }
 
-        private ZooKeeper handle() throws KeeperException, InterruptedException {
-            CuratorFramework curator = connection.curator();
-            try {
-                return curator.getZookeeperClient().getZooKeeper();
-            } catch (KeeperException | InterruptedException failure) {
-                throw failure;
-            } catch (Exception failure) {
-                throw new IllegalStateException("Curator has no handle", failure);
+    private static void checkServer(ZooKeeper zooKeeper, int attemptsLeft)
+            throws KeeperException, InterruptedException {
+        try {
+            // This request came with 3.6, like the persistent watches that the log needs, and has no effect.
+            zooKeeper.getEphemerals();
+        } catch (KeeperException.UnimplementedException tooOld) {
+            throw UnmetRequirement.version();
+        } catch (KeeperException.SessionClosedRequireAuthException | KeeperException.AuthFailedException refused) {
+            throw UnmetRequirement.login();
+        } catch (KeeperException.ConnectionLossException closed) {
+            // A server closes the connection after each refusal, which must not hide the reason from the next
+            // check.
+            if (attemptsLeft == 1) {
+                throw closed;
             }
+            checkServer(zooKeeper, attemptsLeft - 1);
         }
     }
 }

@@ -32,8 +32,8 @@ final class UnmetRequirement extends KeeperException {
     static UnmetRequirement login() {
         return new UnmetRequirement(
                 Code.AUTHFAILED,
-                "the servers require a SASL login, or have refused this node's; name a JAAS file with"
-                        + " -Djava.security.auth.login.config in PARLEY_JAVA_OPTIONS");
+                "the servers require a SASL login, or have refused this node's; set zookeeper.sasl.user with its"
+                        + " password-file or keytab");
     }
 
     @Override

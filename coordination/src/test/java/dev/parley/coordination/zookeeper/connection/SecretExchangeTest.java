@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.Op;
@@ -26,7 +27,8 @@ final class SecretExchangeTest {
     private static EnsembleConnection open(EmbeddedZooKeeper server, String secret, String... others) {
         var connection = EnsembleConnection.open(
                 new Ensemble.External(server.connectString()),
-                new ConnectionConfig("/parley/test", secret, List.of(others), Duration.ofSeconds(20), Map.of()));
+                new ConnectionConfig(
+                        "/parley/test", secret, List.of(others), Duration.ofSeconds(20), Map.of(), Optional.empty()));
         assertTrue(connection.awaitConnected(20_000));
         return connection;
     }

@@ -64,7 +64,8 @@ final class EnsembleRequirementsTest {
     private EnsembleConnection connect(String namespace, String secret, String... otherSecrets) {
         var connection = EnsembleConnection.open(
                 new Ensemble.External(address),
-                new ConnectionConfig(namespace, secret, List.of(otherSecrets), Duration.ofSeconds(20), Map.of()));
+                new ConnectionConfig(
+                        namespace, secret, List.of(otherSecrets), Duration.ofSeconds(20), Map.of(), Optional.empty()));
         opened.push(connection);
         assertTrue(connection.awaitConnected(20_000));
         return connection;

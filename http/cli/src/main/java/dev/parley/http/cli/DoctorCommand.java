@@ -10,6 +10,7 @@ import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.doctor.ClusterCheck;
 import dev.parley.http.cli.doctor.ConfigCheck;
 import dev.parley.http.cli.doctor.Diagnosis;
+import dev.parley.http.cli.doctor.ExternalEnsembleCheck;
 import dev.parley.http.cli.doctor.RoleOverlapCheck;
 import dev.parley.http.cli.output.Colors;
 import dev.parley.http.node.config.ConfigSources;
@@ -70,7 +71,10 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
         var sources = new ConfigSources();
         sources.fileOfNode(file);
         sources.environment(terminal.environment());
-        return ConfigCheck.of(NodeConfig.from(sources), sources.startsIn());
+        NodeConfig node = NodeConfig.from(sources);
+        List<Diagnosis> findings = new ArrayList<>(ConfigCheck.of(node, sources.startsIn()));
+        findings.addAll(ExternalEnsembleCheck.of(node));
+        return findings;
     }
 
     private List<Diagnosis> ofCluster() {

@@ -77,7 +77,10 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
                 secret,
                 config.otherSecrets(),
                 config.zookeeper().sessionTimeout(),
-                zooKeeperTls().map(this::clientTls).orElse(Map.of()));
+                zooKeeperTls().map(this::clientTls).orElse(Map.of()),
+                config.zookeeper() instanceof ZooKeeperSettings.External external
+                        ? external.account()
+                        : Optional.empty());
     }
 
     private Optional<ZooKeeperTls> zooKeeperTls() {

@@ -4,6 +4,7 @@ import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
 import dev.parley.http.api.cluster.NodeFacts.Rebuild;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,7 @@ final class JoinProgress {
     private volatile Optional<EnsembleConnection> connection = Optional.empty();
     private volatile Optional<Rebuild> rebuild = Optional.empty();
     private volatile long logBytesMax;
+    private volatile OptionalInt entryBytesMax = OptionalInt.empty();
     private String lastWarning = ""; // used by the joining thread only
 
     /** @param logBytesMax the configured limit, which ZooKeeper's quota may lower later */
@@ -74,6 +76,14 @@ final class JoinProgress {
 
     void logBytesMax(long bytes) {
         logBytesMax = bytes;
+    }
+
+    void entryBytesMax(int bytes) {
+        entryBytesMax = OptionalInt.of(bytes);
+    }
+
+    OptionalInt entryBytesMax() {
+        return entryBytesMax;
     }
 
     long logBytesMax() {

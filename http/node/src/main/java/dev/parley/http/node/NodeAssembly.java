@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeAssembly {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAssembly.class);
-    private static final String USUAL_CLUSTER = "parley";
+    static final String USUAL_CLUSTER = "parley";
     private static final List<String> SUBSYSTEMS =
             List.of("persistence", "store", "cluster", "notification", "gateway");
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -63,6 +64,11 @@ record NodeState(
     @Override
     public long logBytesMax() {
         return progress.logBytesMax();
+    }
+
+    @Override
+    public OptionalInt entryBytesMax() {
+        return progress.entryBytesMax();
     }
 
     @Override

@@ -77,6 +77,7 @@ final class ReplicaStart {
         long logBytesMax =
                 EnsembleQuota.logBytesMax(connection, setup.config().storage().logBytesMax());
         progress.logBytesMax(logBytesMax);
+        progress.entryBytesMax(entryBytesMax);
         var replica = runtime.own(LocalReplica.start(new LocalReplica.Parts(
                 replicaConfig(url, logBytesMax),
                 tables.store(),
@@ -108,6 +109,9 @@ final class ReplicaStart {
                 .log("following the log");
         if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded) {
             EnsembleAccess.close(connection);
+        } else if (connection.sendsSecret()) {
+            var migration = new PasswordMigration(connection, replica);
+            Thread.ofVirtual().name("password-migration").start(() -> migration.run(runtime.stop()));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.parley.store.storage.DiskShortage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** What the API shows of a node beyond its replica. Any thread; answers at once. */
@@ -56,6 +57,11 @@ public interface NodeFacts {
     /** Size of the files in which this node keeps the state; 0 when it has none. */
     default long tableBytes() {
         return 0;
+    }
+
+    /** The largest log entry that ZooKeeper accepts; empty until the node has found that out. */
+    default OptionalInt entryBytesMax() {
+        return OptionalInt.empty();
     }
 
     /** Untrimmed bytes at which the log is full, see {@link ReplicaConfig#isNearlyFull}. */

@@ -122,6 +122,7 @@ public final class StatusResource implements Resource {
         json.name("log_bytes").number(status.logBytesLive());
         json.name("zookeeper").object();
         json.name("state").text(zookeeper.state()).name("mode").text(zookeeper.mode());
+        facts.entryBytesMax().ifPresent(bytes -> json.name("entry_bytes_max").number(bytes));
         json.end();
         facts.voters().count().ifPresent(voters -> VoterJson.write(json, voters));
         if (facts.voters().overridesPeers()) {

@@ -227,6 +227,19 @@ public enum Setting {
             SettingType.DURATION,
             "6s",
             "A node that is silent for this long counts as gone; 2s to 60s."),
+    SASL_USER(
+            "zookeeper.sasl.user",
+            SettingType.TEXT,
+            "",
+            "The user or Kerberos principal that logs in to an external ZooKeeper. Needs password-file or keytab."),
+    SASL_PASSWORD_FILE(
+            "zookeeper.sasl.password-file", SettingType.PATH, "", "A file whose first line is that user's password."),
+    SASL_KEYTAB("zookeeper.sasl.keytab", SettingType.PATH, "", "The Kerberos keytab of that principal."),
+    SASL_SERVICE(
+            "zookeeper.sasl.service",
+            SettingType.NAME,
+            "zookeeper",
+            "With Kerberos, the servers' principals are <service>/<host>."),
     EMBEDDED_SERVER_ID(
             "zookeeper.embedded.server-id",
             SettingType.SERVER_ID,

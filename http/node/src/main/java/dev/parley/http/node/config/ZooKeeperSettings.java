@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import dev.parley.coordination.zookeeper.connection.SaslAccount;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -23,8 +24,14 @@ public sealed interface ZooKeeperSettings {
      * @param hosts {@code host:port,host:port}
      * @param path under which the clusters lie; empty: the usual one
      * @param mayFound whether this node may begin a log where there is none
+     * @param account with which the node logs in by SASL
      */
-    record External(String hosts, Optional<String> path, boolean mayFound, Duration sessionTimeout)
+    record External(
+            String hosts,
+            Optional<String> path,
+            boolean mayFound,
+            Duration sessionTimeout,
+            Optional<SaslAccount> account)
             implements ZooKeeperSettings {}
 
     /**
@@ -77,7 +84,11 @@ public sealed interface ZooKeeperSettings {
             throw sources.broken(Setting.ZOOKEEPER_CONNECT, "host:port,host:port and perhaps a /path behind them");
         }
         return new External(
-                hosts, path, sources.required(Setting.CLUSTER_MAY_BEGIN).equals("true"), timeout);
+                hosts,
+                path,
+                sources.required(Setting.CLUSTER_MAY_BEGIN).equals("true"),
+                timeout,
+                SaslSettings.from(sources));
     }
 
     private static Embedded embedded(ConfigSources sources, Duration timeout) {

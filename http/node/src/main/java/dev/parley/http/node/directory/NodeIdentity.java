@@ -77,6 +77,11 @@ public final class NodeIdentity {
         return new EnforcementFile(directory.resolve("enforces-rights"));
     }
 
+    /** The secret that an earlier start generated. */
+    public Optional<String> knownSecret() {
+        return read("secret");
+    }
+
     /** The cluster of an earlier start. */
     public Optional<String> knownCluster() {
         return read("cluster");

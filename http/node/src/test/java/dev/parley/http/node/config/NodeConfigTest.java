@@ -95,7 +95,11 @@ final class NodeConfigTest {
         assertEquals(Duration.ofMillis(500), config.storage().flushInterval());
         assertEquals(
                 new ZooKeeperSettings.External(
-                        "10.0.0.1:2181,10.0.0.2:2181", Optional.of("/parley"), true, Duration.ofMinutes(1)),
+                        "10.0.0.1:2181,10.0.0.2:2181",
+                        Optional.of("/parley"),
+                        true,
+                        Duration.ofMinutes(1),
+                        Optional.empty()),
                 config.zookeeper());
     }
 

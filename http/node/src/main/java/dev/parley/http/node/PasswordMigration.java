@@ -1,0 +1,36 @@
+package dev.parley.http.node;
+
+import dev.parley.coordination.zookeeper.connection.DerivedPassword;
+import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ClusterState;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Moves a cluster on an external ensemble to the {@link DerivedPassword} once its last node is upgraded. */
+record PasswordMigration(EnsembleConnection connection, Replica replica) {
+    /** Nodes that cannot read this format level do not know the derived password either. */
+    private static final int SINCE_LEVEL = 8;
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    void run(StopSignal stop) {
+        while (stop.of(CHECK_INTERVAL)) {
+            if (replica.status().ready() && areAllUpgraded() && DerivedPassword.migrate(connection)) {
+                return;
+            }
+        }
+    }
+
+    private boolean areAllUpgraded() {
+        Optional<StateView> newest = replica.view();
+        if (newest.isEmpty()) {
+            return false;
+        }
+        try (StateView view = newest.get()) {
+            return ClusterState.formatLevel(view) >= SINCE_LEVEL;
+        }
+    }
+}
