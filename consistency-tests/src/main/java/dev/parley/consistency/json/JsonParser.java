@@ -1,28 +1,36 @@
 package dev.parley.consistency.json;
 
-import java.math.BigDecimal;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Reads JSON (RFC 8259) from a string. Nesting is limited to {@value #MAX_DEPTH} levels; of two members with one name
- * the last counts.
- */
+/** Builds {@link Json} values from the tokens of Jackson's parser. If two members have the same name, the last one counts. */
 public final class JsonParser {
-    private static final int MAX_DEPTH = 200;
-    private static final int MAX_NUMBER_LENGTH = 400;
+    private static final JsonFactory JACKSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(256)
+                    // The text is in memory already, so these limits would protect nothing.
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .build())
+            // Member names are often keys of the store, which seldom repeat.
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
 
-    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]{1,4})?");
+    private final com.fasterxml.jackson.core.JsonParser tokens;
 
-    private final String text;
-    private int at;
-
-    private JsonParser(String text) {
-        this.text = text;
+    private JsonParser(com.fasterxml.jackson.core.JsonParser tokens) {
+        this.tokens = tokens;
     }
 
     /**
@@ -31,156 +39,58 @@ public final class JsonParser {
      * @throws JsonSyntaxException when the text is anything else
      */
     public static Json parse(String text) {
-        JsonParser parser = new JsonParser(text);
-        Json value = parser.value(0);
-        parser.blanks();
-        if (parser.at < text.length()) {
-            throw parser.expected("the end");
+        try (var tokens = JACKSON.createParser(text)) {
+            return new JsonParser(tokens).document();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
-        return value;
     }
 
-    private Json value(int depth) {
-        if (depth > MAX_DEPTH) {
-            throw new JsonSyntaxException("nested deeper than " + MAX_DEPTH + " levels");
+    private Json document() throws IOException {
+        try {
+            Json value = value(tokens.nextToken());
+            if (tokens.nextToken() != null) {
+                throw malformed("expected the end");
+            }
+            return value;
+        } catch (JsonEOFException truncated) {
+            throw malformed("the text ends too early");
+        } catch (JsonProcessingException invalid) {
+            throw malformed(invalid.getOriginalMessage());
+        } catch (NumberFormatException | ArithmeticException outOfRange) {
+            throw malformed("the number is out of range");
         }
-        blanks();
-        if (at == text.length()) {
-            throw expected("a value");
-        }
-        char c = text.charAt(at);
-        return switch (c) {
-            case '{' -> object(depth);
-            case '[' -> array(depth);
-            case '"' -> new Json.Text(string());
-            case 't' -> word("true", new Json.Bool(true));
-            case 'f' -> word("false", new Json.Bool(false));
-            case 'n' -> word("null", Json.NULL);
-            default -> number();
+    }
+
+    private Json value(@Nullable JsonToken token) throws IOException {
+        return switch (token) {
+            case START_OBJECT -> object();
+            case START_ARRAY -> array();
+            case VALUE_STRING -> Json.of(tokens.getText());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Json.number(tokens.getDecimalValue());
+            case VALUE_TRUE, VALUE_FALSE -> Json.of(tokens.getBooleanValue());
+            case VALUE_NULL -> Json.NULL;
+            case null, default -> throw malformed("expected a value");
         };
     }
 
-    private Json object(int depth) {
-        at++;
+    private Json object() throws IOException {
         Map<String, Json> members = new LinkedHashMap<>();
-        if (!next('}')) {
-            do {
-                blanks();
-                if (at == text.length() || text.charAt(at) != '"') {
-                    throw expected("a member name");
-                }
-                String name = string();
-                if (!next(':')) {
-                    throw expected("':'");
-                }
-                members.put(name, value(depth + 1));
-            } while (next(','));
-            if (!next('}')) {
-                throw expected("',' or '}'");
-            }
+        for (String name = tokens.nextFieldName(); name != null; name = tokens.nextFieldName()) {
+            members.put(name, value(tokens.nextToken()));
         }
         return new Json.Obj(Collections.unmodifiableMap(members));
     }
 
-    private Json array(int depth) {
-        at++;
+    private Json array() throws IOException {
         List<Json> items = new ArrayList<>();
-        if (!next(']')) {
-            do {
-                items.add(value(depth + 1));
-            } while (next(','));
-            if (!next(']')) {
-                throw expected("',' or ']'");
-            }
+        for (JsonToken token = tokens.nextToken(); token != JsonToken.END_ARRAY; token = tokens.nextToken()) {
+            items.add(value(token));
         }
         return new Json.Array(items);
     }
 
-    private String string() {
-        StringBuilder out = new StringBuilder();
-        for (at++; at < text.length(); at++) {
-            char c = text.charAt(at);
-            if (c == '"') {
-                at++;
-                return out.toString();
-            }
-            if (c < ' ') {
-                throw expected("an escaped control character");
-            }
-            out.append(c == '\\' ? escape() : c);
-        }
-        throw expected("'\"'");
-    }
-
-    private char escape() {
-        at++;
-        if (at == text.length()) {
-            throw expected("an escape");
-        }
-        return switch (text.charAt(at)) {
-            case '"' -> '"';
-            case '\\' -> '\\';
-            case '/' -> '/';
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'u' -> unicode();
-            default -> throw expected("an escape");
-        };
-    }
-
-    private char unicode() {
-        int code = 0;
-        for (int i = 0; i < 4; i++) {
-            at++;
-            int digit = at < text.length() ? Character.digit(text.charAt(at), 16) : -1;
-            if (digit < 0) {
-                throw expected("four hexadecimal digits");
-            }
-            code = code * 16 + digit;
-        }
-        return (char) code;
-    }
-
-    private Json number() {
-        int start = at;
-        while (at < text.length() && "+-.eE0123456789".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
-        String digits = text.substring(start, at);
-        if (digits.length() > MAX_NUMBER_LENGTH || !NUMBER.matcher(digits).matches()) {
-            at = start;
-            throw expected("a value");
-        }
-        return Json.number(new BigDecimal(digits));
-    }
-
-    private Json word(String word, Json value) {
-        if (!text.startsWith(word, at)) {
-            throw expected("a value");
-        }
-        at += word.length();
-        return value;
-    }
-
-    private boolean next(char c) {
-        blanks();
-        if (at < text.length() && text.charAt(at) == c) {
-            at++;
-            return true;
-        }
-        return false;
-    }
-
-    private void blanks() {
-        while (at < text.length() && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
-    }
-
-    private JsonSyntaxException expected(String what) {
-        return new JsonSyntaxException("expected " + what + " at character " + (at + 1));
+    private JsonSyntaxException malformed(String reason) {
+        return new JsonSyntaxException(reason + " at character " + (tokens.currentLocation().getCharOffset() + 1));
     }
 }

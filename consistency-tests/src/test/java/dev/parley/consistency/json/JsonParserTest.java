@@ -1,0 +1,44 @@
+package dev.parley.consistency.json;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class JsonParserTest {
+    private static final String SAMPLE = "{\"b\":[1,-2.5,9223372036854775808,true,null],\"a\":{\"\":\"\\ud800\\n\"}}";
+
+    @Test
+    void valuesKeepTheirOrderAndPrecision() {
+        assertEquals(SAMPLE, JsonParser.parse(SAMPLE).text());
+        assertEquals(Json.of(100), JsonParser.parse(" 1.0e2\r\n"));
+        assertEquals(Json.of(2), JsonParser.parse("{\"a\":1,\"a\":2}").get("a"));
+    }
+
+    @Test
+    void anythingButOneValueIsRefusedWithItsPosition() {
+        for (String text : List.of("", "1 2", "[1,", "[1,]", "{a:1}", "01", "NaN", "1e99999999999", "[".repeat(100_000))) {
+            var refused = assertThrows(JsonSyntaxException.class, () -> JsonParser.parse(text), text);
+            assertTrue(refused.getMessage().matches("(?s).* at character \\d+"), refused::getMessage);
+        }
+    }
+
+    @Test
+    void damagedTextIsRefusedOrSurvivesARoundTrip() {
+        var random = new Random(1);
+        for (int i = 0; i < 2_000; i++) {
+            var text = new StringBuilder(SAMPLE);
+            text.setCharAt(random.nextInt(text.length()), (char) random.nextInt(128));
+            Json value;
+            try {
+                value = JsonParser.parse(text.toString());
+            } catch (JsonSyntaxException refused) {
+                continue;
+            }
+            assertEquals(value, JsonParser.parse(value.text()), text::toString);
+        }
+    }
+}
