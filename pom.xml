@@ -29,7 +29,7 @@
     <archunit.version>1.5.0</archunit.version>
     <axe.version>4.6.3</axe.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <curator.version>5.9.0</curator.version>
     <error-prone.version>2.50.0</error-prone.version>
@@ -45,9 +45,11 @@
     <junit.version>6.1.3</junit.version>
     <kotlin.version>2.4.10</kotlin.version>
     <kubernetes-client.version>7.9.0</kubernetes-client.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.6.10</logback.version>
+    <lz4.version>1.16.0</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
     <metrics.version>4.2.38</metrics.version>
+    <netty.version>4.1.142.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <playwright.version>1.64.0</playwright.version>
@@ -105,6 +107,14 @@
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- ZooKeeper uses Netty for TLS, and asks for a version with published advisories. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -238,6 +248,18 @@
         <groupId>org.mapdb</groupId>
         <artifactId>mapdb</artifactId>
         <version>${mapdb.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>net.jpountz.lz4</groupId>
+            <artifactId>lz4</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The maintained fork of the abandoned library that MapDB asks for. MapDB uses only its xxHash. -->
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
       </dependency>
       <!-- MapDB asks for ranges of these; a range is resolved anew on every machine. -->
       <dependency>
@@ -283,6 +305,11 @@
       <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-alpn-java-server</artifactId>
+        <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-client</artifactId>
         <version>${jetty.version}</version>
       </dependency>
       <dependency>
@@ -499,6 +526,7 @@
                 <bannedDependencies>
                   <excludes>
                     <exclude>log4j:log4j</exclude>
+                    <exclude>net.jpountz.lz4:lz4</exclude>
                     <exclude>commons-logging:commons-logging</exclude>
                     <exclude>org.slf4j:slf4j-simple</exclude>
                   </excludes>

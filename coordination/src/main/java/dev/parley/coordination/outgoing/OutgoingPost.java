@@ -1,14 +1,8 @@
 package dev.parley.coordination.outgoing;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,20 +10,48 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLContext;
+import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.Connection;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.ProxyAuthenticationProtocolHandler;
+import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.client.WWWAuthenticationProtocolHandler;
+import org.eclipse.jetty.http.HttpCompliance;
+import org.eclipse.jetty.http.HttpCookieStore;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpHeaderValue;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Posts to services whose addresses users chose. Java's own client looks a name up by itself, and could connect to another address than the
- * one that was checked. Uses no proxy and follows no redirect, because both lead elsewhere. Any thread.
+ * Posts to services whose addresses users chose. It uses Jetty's client because that accepts a resolver: the JDK's client looks a name up by
+ * itself, and could connect to another address than the one that was checked. Each request has a connection of its own, so the rule is applied
+ * to each. No proxy is used and no redirect is followed, because both lead elsewhere. Thread-safe.
  */
-public final class OutgoingPost {
+public final class OutgoingPost implements AutoCloseable {
     /** By which a node recognises what another one sends for its users, and refuses it. */
     public static final String HEADER = "Parley-Sent-For";
 
+    private static final int HEAD_BYTES_MAX = 64 << 10;
+
+    /** Allows TCP to repeat a lost SYN twice, and leaves a hook time to try the next address of its host. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(3_500);
+
+    /** Jetty keeps an entry for each host until it has not been used for this long. */
+    private static final Duration FORGET_HOST_AFTER = Duration.ofMinutes(1);
+
     private final Supplier<AddressRule> rule;
     private final Optional<BodySignature> signature;
+
+    // Guarded by this. The first request starts the client, because many nodes never send one.
+    private @Nullable HttpClient client;
+    private boolean closed;
 
     /** @param rule as of now, asked for each request */
     public OutgoingPost(Supplier<AddressRule> rule, Optional<BodySignature> signature) {
@@ -54,116 +76,79 @@ public final class OutgoingPost {
      */
     public OutgoingAnswer send(URI url, String sender, Map<String, String> headers, byte[] body, Patience patience)
             throws IOException, TimeoutException, InterruptedException {
-        Connection connection = new Connection();
-        CompletableFuture<OutgoingAnswer> answer = new CompletableFuture<>();
-        byte[] request = OutgoingRequest.bytes(url, all(sender, headers, body), body);
-        Thread.ofVirtual().name("outgoing-post").start(() -> {
-            try (connection) {
-                Socket socket = open(url, connection, patience.within());
-                socket.getOutputStream().write(request);
-                answer.complete(OutgoingAnswer.read(socket.getInputStream(), patience.body()));
-            } catch (IOException | RuntimeException failure) {
-                answer.completeExceptionally(failure);
-            }
+        HttpClient http = client();
+        Request request = http.newRequest(URI.create(url.toASCIIString()))
+                .method(HttpMethod.POST)
+                .body(new BytesRequestContent("application/json", body))
+                .headers(fields -> {
+                    fields.put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE).put(HEADER, sender);
+                    headers.forEach(fields::put);
+                    signature.ifPresent(signing -> fields.put(BodySignature.HEADER, signing.of(body)));
+                });
+        var reader = new BoundedAnswerReader(patience.body());
+        CompletableFuture<Connection> connection = http.resolveDestination(request).newConnection();
+        CompletableFuture<OutgoingAnswer> answer = connection.thenCompose(opened -> {
+            opened.send(request, reader);
+            return reader.answer();
         });
         try {
             return answer.get(patience.within().toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof IOException known ? known : new IOException(failure.getCause());
         } finally {
-            connection.close();
+            // A connection that opens too late must not carry the request.
+            answer.cancel(false);
+            var unused = connection.thenAccept(Connection::close);
         }
     }
 
-    private List<String> all(String sender, Map<String, String> headers, byte[] body) {
-        List<String> all = new ArrayList<>();
-        all.add(HEADER + ": " + sender);
-        headers.forEach((name, value) -> all.add(name + ": " + value));
-        signature.ifPresent(signing -> all.add(BodySignature.HEADER + ": " + signing.of(body)));
-        return all;
-    }
-
-    private Socket open(URI url, Connection connection, Duration within) throws IOException {
-        boolean secure = "https".equalsIgnoreCase(url.getScheme());
-        int port = url.getPort() >= 0 ? url.getPort() : secure ? 443 : 80;
-        String host = url.getHost().replaceAll("[\\[\\]]", "");
-        List<InetAddress> addresses = allowed(host, port);
-        int each = (int) Math.max(1, within.toMillis() / addresses.size());
-        for (InetAddress address : addresses.subList(0, addresses.size() - 1)) {
+    private synchronized HttpClient client() throws IOException {
+        if (closed) {
+            throw new IOException("the node is stopping");
+        }
+        if (client == null) {
             try {
-                return secured(connect(connection, address, port, each), secure, host, port);
-            } catch (IOException unreachable) {
-                // The next address may answer.
+                client = startClient();
+            } catch (Exception failure) {
+                throw new IOException("the HTTP client did not start", failure);
             }
         }
-        return secured(connect(connection, addresses.getLast(), port, each), secure, host, port);
+        return client;
     }
 
-    /** @throws IOException when there is none */
-    private List<InetAddress> allowed(String host, int port) throws IOException {
-        AddressRule now = rule.get();
-        List<InetAddress> allowed = new ArrayList<>();
-        String refusals = "";
-        for (InetAddress address : InetAddress.getAllByName(host)) {
-            Optional<String> refusal = now.refusal(address, port);
-            if (refusal.isEmpty()) {
-                allowed.add(address);
-            } else {
-                refusals = address.getHostAddress() + ":" + port + " " + refusal.get();
-            }
-        }
-        if (allowed.isEmpty()) {
-            throw new IOException(refusals);
-        }
-        return allowed;
+    private HttpClient startClient() throws Exception {
+        var threads = new QueuedThreadPool(16, 2);
+        threads.setName("outgoing-post");
+        threads.setDaemon(true);
+        var tls = new SslContextFactory.Client();
+        tls.setSslContext(SSLContext.getDefault());
+        tls.setExcludeCipherSuites(); // the JDK's security settings decide
+
+        var http = new HttpClient();
+        http.setExecutor(threads);
+        http.setScheduler(new ScheduledExecutorScheduler("outgoing-post-timer", true));
+        http.setSslContextFactory(tls);
+        http.setSocketAddressResolver(new AllowedAddressResolver(rule));
+        http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
+        http.setIdleTimeout(0); // the caller's timeout covers the whole request
+        http.setDestinationIdleTimeout(FORGET_HOST_AFTER.toMillis());
+        http.setFollowRedirects(false);
+        http.setHttpCookieStore(new HttpCookieStore.Empty());
+        http.setUserAgentField(new HttpField(HttpHeader.USER_AGENT, "Parley"));
+        http.setHttpCompliance(HttpCompliance.RFC2616_LEGACY); // receivers are often small scripts
+        http.setMaxRequestHeadersSize(HEAD_BYTES_MAX);
+        http.setMaxResponseHeadersSize(HEAD_BYTES_MAX);
+        http.start();
+        // Starting installs these. A 401 or 407 is an answer like any other, and nothing is decompressed.
+        http.getProtocolHandlers().remove(WWWAuthenticationProtocolHandler.NAME);
+        http.getProtocolHandlers().remove(ProxyAuthenticationProtocolHandler.NAME);
+        http.getContentDecoderFactories().clear();
+        return http;
     }
 
-    private static Socket connect(Connection connection, InetAddress address, int port, int withinMillis)
-            throws IOException {
-        Socket socket = connection.next();
-        socket.connect(new InetSocketAddress(address, port), withinMillis);
-        return socket;
-    }
-
-    private static Socket secured(Socket socket, boolean secure, String host, int port) throws IOException {
-        if (!secure) {
-            return socket;
-        }
-        SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
-        SSLSocket secured = (SSLSocket) factory.createSocket(socket, host, port, true);
-        SSLParameters parameters = secured.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        secured.setSSLParameters(parameters);
-        secured.startHandshake();
-        return secured;
-    }
-
-    /** The socket in use, which whoever waits can close. */
-    private static final class Connection implements AutoCloseable {
-        // Guarded by this.
-        private Optional<Socket> socket = Optional.empty();
-        private boolean closed;
-
-        synchronized Socket next() throws IOException {
-            closeSocket();
-            if (closed) {
-                throw new IOException("given up");
-            }
-            Socket made = new Socket(Proxy.NO_PROXY);
-            socket = Optional.of(made);
-            return made;
-        }
-
-        @Override
-        public synchronized void close() throws IOException {
-            closed = true;
-            closeSocket();
-        }
-
-        private void closeSocket() throws IOException {
-            if (socket.isPresent()) {
-                socket.get().close();
-            }
-        }
+    @Override
+    public synchronized void close() {
+        closed = true;
+        LifeCycle.stop(client);
     }
 }

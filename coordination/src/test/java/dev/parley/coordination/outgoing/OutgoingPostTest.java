@@ -1,10 +1,17 @@
 package dev.parley.coordination.outgoing;
 
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,23 +30,108 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class OutgoingPostTest {
-    private static final OutgoingPost.Patience LONG = new OutgoingPost.Patience(1_000, Duration.ofSeconds(20));
+    private static final OutgoingPost.Patience LONG = new OutgoingPost.Patience(1_000, Duration.ofMinutes(1));
 
     /** As in GitHub's documentation of its webhooks. */
     private static final BodySignature SIGNATURE = new BodySignature("It's a Secret to Everybody");
 
-    private static OutgoingPost post(AddressRule rule) {
-        return new OutgoingPost(() -> rule, Optional.of(SIGNATURE));
+    private final List<OutgoingPost> opened = new ArrayList<>();
+
+    @AfterEach
+    void closeClients() {
+        opened.forEach(OutgoingPost::close);
+    }
+
+    private OutgoingPost post(AddressRule rule) {
+        return post(() -> rule);
+    }
+
+    private OutgoingPost post(Supplier<AddressRule> rule) {
+        opened.add(new OutgoingPost(rule, Optional.of(SIGNATURE)));
+        return opened.getLast();
     }
 
     private static AddressRule except(Set<InetSocketAddress> members) {
         return new AddressRule(members, Set.of(), List.of(), false);
     }
 
-    private static String read(String answer, int most) throws IOException {
-        var in = new ByteArrayInputStream(answer.getBytes(StandardCharsets.ISO_8859_1));
-        OutgoingAnswer read = OutgoingAnswer.read(in, most);
-        return read.status() + " " + new String(read.body(), StandardCharsets.ISO_8859_1);
+    private static ServerSocket listen() throws IOException {
+        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    }
+
+    /** Answers one request without a body. Completes with the request's head once the client has hung up. */
+    private static CompletableFuture<String> serve(ServerSocket server, String answer, boolean endsOutput) {
+        var head = new CompletableFuture<String>();
+        Thread.ofVirtual().start(() -> {
+            var request = new StringBuilder();
+            try (Socket client = server.accept()) {
+                var in = new DataInputStream(client.getInputStream());
+                while (!request.toString().endsWith("\r\n\r\n")) {
+                    request.append((char) in.readUnsignedByte());
+                }
+                client.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
+                if (endsOutput) {
+                    client.shutdownOutput();
+                }
+                in.readAllBytes();
+            } catch (IOException reset) {
+                // A client that leaves part of the answer unread resets the connection.
+            }
+            head.complete(request.toString());
+        });
+        return head;
+    }
+
+    private static String send(OutgoingPost post, ServerSocket server, String target, int bodyBytesMax) throws Exception {
+        URI url = URI.create("http://127.0.0.1:" + server.getLocalPort() + target);
+        OutgoingAnswer answer = post.send(url, "hook", Map.of(), new byte[0], new OutgoingPost.Patience(bodyBytesMax, LONG.within()));
+        return answer.status() + " " + new String(answer.body(), StandardCharsets.ISO_8859_1);
+    }
+
+    private String read(String answer, int bodyBytesMax) throws Exception {
+        try (var server = listen()) {
+            var unused = serve(server, answer, true);
+            return send(opened.isEmpty() ? post(except(Set.of())) : opened.getLast(), server, "", bodyBytesMax);
+        }
+    }
+
+    @Test
+    void theRuleIsAppliedToEachRequestAndNoCookieIsKept() throws Exception {
+        try (var server = listen()) {
+            var rule = new AtomicReference<>(except(Set.of()));
+            OutgoingPost post = post(rule::get);
+            for (int i = 0; i < 2; i++) {
+                var head = serve(server, "HTTP/1.1 200 OK\r\nSet-Cookie: a=b\r\nContent-Length: 0\r\n\r\n", false);
+                assertEquals("200 ", send(post, server, "/", 9));
+                assertFalse(head.get(1, TimeUnit.MINUTES).matches("(?s).*(Cookie|Accept-Encoding).*"), head::join);
+            }
+            rule.set(except(Set.of(new InetSocketAddress(server.getInetAddress(), server.getLocalPort()))));
+            IOException refused = assertThrows(IOException.class, () -> send(post, server, "/", 9));
+            assertTrue(String.valueOf(refused.getMessage()).contains("node of this cluster"), refused::toString);
+        }
+    }
+
+    @Test
+    void anEndlessAnswerIsCutAtTheLimitAndItsConnectionIsClosed() throws Exception {
+        for (int limit : List.of(0, 2)) {
+            try (var server = listen()) {
+                var hungUp = serve(server, "HTTP/1.1 200 OK\r\n\r\nabc", false);
+                assertEquals("200 " + "abc".substring(0, limit), send(post(except(Set.of())), server, "/", limit));
+                hungUp.get(1, TimeUnit.MINUTES);
+            }
+        }
+    }
+
+    @Test
+    void theTargetIsSentAsItWasWritten() throws Exception {
+        OutgoingPost post = post(except(Set.of()));
+        for (String target : List.of("/a%2Fb", "/a//b/../c;d", "//a", "/?a=%ff&b=+&&c", "/%25")) {
+            try (var server = listen()) {
+                var head = serve(server, "HTTP/1.1 204\r\n\r\n", true);
+                send(post, server, target, 0);
+                assertTrue(head.get(1, TimeUnit.MINUTES).startsWith("POST " + target + " HTTP/1.1\r\n"), head::join);
+            }
+        }
     }
 
     @Test
@@ -54,7 +146,7 @@ class OutgoingPostTest {
                     }
                     received.complete(request.toString());
                     client.getOutputStream()
-                            .write("HTTP/1.1 302 Found\r\nLocation: http://127.0.0.1/\r\n\r\n"
+                            .write("HTTP/1.1 302 Found\r\nLocation: /elsewhere\r\n\r\n"
                                     .getBytes(StandardCharsets.UTF_8));
                 } catch (IOException failure) {
                     received.completeExceptionally(failure);
@@ -104,7 +196,10 @@ class OutgoingPostTest {
     }
 
     @Test
-    void answersAreReadInEveryFormOfHttp() throws IOException {
+    void answersAreReadInEveryFormOfHttp() throws Exception {
+        assertEquals("401 no", read("HTTP/1.1 401 Unauthorized\r\nContent-Length: 2\r\n\r\nno", 9));
+        assertEquals("200 ab", read("HTTP/1.1 200 OK\nContent-Length: 2\n\nab", 9));
+        assertEquals("200 ab", read("HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\n\r\nab", 9));
         assertEquals("204 ", read("HTTP/1.1 204\r\n\r\n", 9));
         assertEquals("200 ab", read("HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nabc", 9));
         assertEquals("200 abc", read("HTTP/1.0 200 OK\r\n\r\nabc", 9));

@@ -106,8 +106,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheServerImportsJettyAndServlets() {
-        holds(onlyIn("dev.parley.http.server..", "org.eclipse.jetty..", "jakarta.servlet.."));
+    void onlyTheServerAndOutgoingPostsImportJettyAndServlets() {
+        holds(noClasses()
+                .that()
+                .resideOutsideOfPackages("dev.parley.http.server..", "dev.parley.coordination.outgoing..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.eclipse.jetty..", "jakarta.servlet.."));
     }
 
     @Test

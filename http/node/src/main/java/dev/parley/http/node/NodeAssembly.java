@@ -152,9 +152,9 @@ final class NodeAssembly {
                 environment.nanos());
         var state = new NodeState(
                 setup, progress, server, voters, gossip.mesh(), storeFiles, exposure, environment.nanos(), startNanos);
-        var outgoing = new OutgoingPost(
+        var outgoing = runtime.own(new OutgoingPost(
                 new Surroundings(config, runtime.replica(), () -> servers(voters))::rule,
-                config.hooks().key().map(BodySignature::new));
+                config.hooks().key().map(BodySignature::new)));
         AuditWriter audit = runtime.own(AuditWriter.open(
                 directory.audit(),
                 id,
