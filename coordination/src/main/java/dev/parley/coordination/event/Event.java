@@ -40,7 +40,10 @@ public record Event(
 
     private static final int PRIORITY_OF_LEADERSHIP = 5;
 
-    /** Every event that hooks can be told of. Those about hooks are missing: one that fails would be told of that for ever. */
+    /**
+     * The events that a hook may name. Those of the category {@link #HOOKS} are accepted, as they were by the first release, but never
+     * delivered: a failing hook would be notified of its own failures forever.
+     */
     public static final List<String> NAMES_FOR_HOOKS = List.of(
             "node_joined",
             "node_left",
@@ -76,6 +79,9 @@ public record Event(
             "subsystem_ready",
             "subsystem_failed",
             "subsystem_stopped",
+            "breaker_opened",
+            "breaker_half_opened",
+            "breaker_closed",
             "queue_raised",
             "queue_lowered");
 

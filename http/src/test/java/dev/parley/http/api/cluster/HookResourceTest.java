@@ -81,7 +81,6 @@ final class HookResourceTest {
         '{}', /event
         '{"event":"Node-Left","url":"http://127.0.0.1/"}', /event
         '{"event":"node_fell","url":"http://127.0.0.1/"}', /event
-        '{"event":"breaker_opened","url":"http://127.0.0.1/"}', /event
         '{"event":"","url":"http://127.0.0.1/"}', /event
         '{"event":"*"}', /url
         '{"event":"*","url":"nowhere"}', /url
@@ -106,7 +105,7 @@ final class HookResourceTest {
     }
 
     @Test
-    void everyEventOfTheReferenceHasHooksExceptThoseAboutHooks() throws IOException {
+    void everyEventOfTheReferenceIsAccepted() throws IOException {
         Path fromModule = Path.of("..", "docs", "reference", "cluster.md");
         String page = Files.readString(Files.exists(fromModule) ? fromModule : Path.of("docs/reference/cluster.md"));
         Set<String> named = page.substring(page.indexOf("| category | event"))
@@ -116,9 +115,12 @@ final class HookResourceTest {
                         .matcher(line.split("\\|")[2])
                         .results())
                 .map(name -> name.group(1))
-                .filter(name -> !name.startsWith("breaker_"))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(named, new TreeSet<>(Event.NAMES_FOR_HOOKS));
+        for (String event : named) {
+            assertEquals(201, server.put("/v1/hooks/" + event, hook(event, "http://127.0.0.1/")).status(), event);
+            server.delete("/v1/hooks/" + event);
+        }
     }
 
     @Test
