@@ -68,8 +68,8 @@
     <!-- Tests that need more than a JDK, or that take long, run in the profile "extended". -->
     <test.tags/>
     <test.excluded.tags>extended</test.excluded.tags>
-    <!-- More arguments of the JVMs that run the tests of one module. -->
-    <test.jvm.arguments.more/>
+    <!-- Short tests run much code a few times each, so the JVM's optimizing compiler costs more processor time than it saves. -->
+    <test.jvm.arguments.more>-XX:TieredStopAtLevel=1</test.jvm.arguments.more>
     <!--
       MapDB unmaps files through sun.misc.Unsafe and Jetty and ZooKeeper load native code; JDK 24 and later warn about
       both on every start. The first flag lets a JDK that does not know the others yet (21 to 23) ignore them.
@@ -483,6 +483,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
         </plugin>
+        <!-- The formatter parses with the JDK that Maven runs on, which must be 21 or later. ./mvnw picks the newest that it finds. -->
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -559,6 +560,7 @@
     <profile>
       <id>extended</id>
       <properties>
+        <test.jvm.arguments.more/>
         <test.tags>extended</test.tags>
         <test.excluded.tags/>
       </properties>
@@ -709,34 +711,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-      </build>
-    </profile>
-    <!--
-      The formatter reads the sources with the parser of the JDK that Maven runs on, and an older one does not know
-      pattern switches. ./mvnw therefore runs Maven on the newest JDK it finds; a plain mvn on Java 17 builds and tests
-      everything but cannot check the format.
-    -->
-    <profile>
-      <id>formatted</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>formatted</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
   </profiles>

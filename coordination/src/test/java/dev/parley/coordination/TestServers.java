@@ -1,5 +1,8 @@
 package dev.parley.coordination;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import java.io.IOException;
@@ -14,6 +17,10 @@ import java.util.Optional;
 /** Real servers in this JVM, with short times. */
 public final class TestServers {
     public static final int TICK_MILLIS = 100;
+
+    private static final int PORTS_PER_PROCESS = 400;
+    private static final int FIRST_PORT = 18_000 + PORTS_PER_PROCESS * (Integer.getInteger("test.process", 0) % 5);
+    private static final AtomicInteger PORTS_TAKEN = new AtomicInteger();
 
     private TestServers() {}
 
@@ -50,23 +57,23 @@ public final class TestServers {
         return configs;
     }
 
+    /** Ports that are free now and stay free: the system gives none of them to a connection, and no other test process uses them. */
     public static List<Integer> freePorts(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream().map(ServerSocket::getLocalPort).toList();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        } finally {
-            for (ServerSocket socket : sockets) {
-                try {
-                    socket.close();
-                } catch (IOException failure) {
-                    throw new UncheckedIOException(failure);
-                }
-            }
+        List<Integer> ports = IntStream.generate(() -> FIRST_PORT + PORTS_TAKEN.getAndIncrement() % PORTS_PER_PROCESS)
+                .limit(PORTS_PER_PROCESS)
+                .filter(TestServers::isFree)
+                .limit(count)
+                .boxed()
+                .toList();
+        assertEquals(count, ports.size(), "free ports");
+        return ports;
+    }
+
+    private static boolean isFree(int port) {
+        try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException taken) {
+            return false;
         }
     }
 }

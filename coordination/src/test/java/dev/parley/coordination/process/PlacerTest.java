@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class PlacerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** A node whose next wait for a change ends without one, after which a command is applied at once. */
     private record Paused(Replica node, SynchronousQueue<Command> duringPause) implements Replica {

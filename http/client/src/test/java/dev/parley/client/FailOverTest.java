@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,11 +36,21 @@ class FailOverTest {
                 .withTimeout(Duration.ofSeconds(30));
     }
 
-    /** For a put that is retried until its time is up. */
-    private static Outcome outcomeOfPut(FakeNode... nodes) {
-        return outcome(() -> ParleyClient.of(settings(nodes).withTimeout(Duration.ofSeconds(3)))
-                .keys()
-                .put("a", "1"));
+    /** The first request of a JVM may take longer than one attempt is given, and its retry would confuse tests that count requests. */
+    @BeforeAll
+    static void loadTheHttpClient() {
+        try (var node = FakeNode.start(FakeNode.of(200, "{}"))) {
+            ParleyClient.of(settings(node).withTimeout(Duration.ofMinutes(2))).keys().put("a", "1");
+        }
+    }
+
+    /** A refusal that says nothing about earlier attempts ends the retries, so that no timeout has to. */
+    private static Outcome outcomeOfPutAfter(FakeNode.Answer... answers) {
+        List<FakeNode.Answer> all = new ArrayList<>(List.of(answers));
+        all.add(FakeNode.problem(403, "forbidden"));
+        try (var node = FakeNode.start(all.toArray(FakeNode.Answer[]::new))) {
+            return outcome(() -> client(node).keys().put("a", "1"));
+        }
     }
 
     @Test
@@ -59,12 +70,25 @@ class FailOverTest {
 
     @Test
     void theOutcomeIsUnknownOnceAnAttemptMayHaveSucceeded() {
-        try (var refusing = FakeNode.start(FakeNode.problem(503, "no-quorum"));
-                var broken = FakeNode.start(FakeNode.broken(), FakeNode.problem(503, "no-quorum"));
-                var unknown = FakeNode.start(FakeNode.problem(504, "unknown-outcome"))) {
-            assertEquals(Outcome.NOT_APPLIED, outcomeOfPut(refusing));
-            assertEquals(Outcome.UNKNOWN, outcomeOfPut(broken, refusing));
-            assertEquals(Outcome.UNKNOWN, outcomeOfPut(unknown));
+        FakeNode.Answer noQuorum = FakeNode.problem(503, "no-quorum");
+        assertEquals(Outcome.NOT_APPLIED, outcomeOfPutAfter(noQuorum, noQuorum));
+        assertEquals(Outcome.UNKNOWN, outcomeOfPutAfter(FakeNode.broken(), noQuorum));
+        assertEquals(Outcome.UNKNOWN, outcomeOfPutAfter(FakeNode.problem(504, "unknown-outcome"), noQuorum));
+    }
+
+    @Test
+    void aDoubtRemainsWhenTheTimeIsUp() {
+        // On a slow machine the time may be up before anything was sent, which is another case.
+        for (Duration timeout = Duration.ofSeconds(1); ; timeout = timeout.multipliedBy(2)) {
+            try (var broken = FakeNode.start(FakeNode.broken())) {
+                KeyClient keys = ParleyClient.of(settings(broken).withTimeout(timeout)).keys();
+                Outcome outcome = outcome(() -> keys.put("a", "1"));
+                if (!broken.asked.isEmpty()) {
+                    assertEquals(Outcome.UNKNOWN, outcome);
+                    return;
+                }
+                assertTrue(timeout.toMinutes() < 1, "the node was never asked");
+            }
         }
     }
 
@@ -185,7 +209,7 @@ class FailOverTest {
         try (var node = FakeNode.start(FakeNode.of(200, "{\"id\":\"7\"}"), FakeNode.problem(503, "no-quorum"))) {
             long sent = System.nanoTime();
             HeldLease lease = client(node).lease(Duration.ofSeconds(1));
-            lease.lost().toCompletableFuture().get(10, TimeUnit.SECONDS);
+            lease.lost().toCompletableFuture().get(1, TimeUnit.MINUTES);
             assertTrue(System.nanoTime() - sent >= 900_000_000L, "it was renewed until then");
             assertTrue(!lease.isHeld());
         }

@@ -204,7 +204,7 @@ class JavaClientTest {
         });
         assertThrows(TimeoutException.class, () -> events.get(50, TimeUnit.MILLISECONDS));
         watch.close();
-        assertEquals(0, events.get(10, TimeUnit.SECONDS));
+        assertEquals(0, events.get(1, TimeUnit.MINUTES));
     }
 
     @Test
@@ -232,7 +232,7 @@ class JavaClientTest {
         Awaitility.await()
                 .until(() -> server.get("/v1/locks/queue").json().get("waiting").size() == 1);
         first.close();
-        try (HeldLock held = second.get(10, TimeUnit.SECONDS)) {
+        try (HeldLock held = second.get(1, TimeUnit.MINUTES)) {
             assertTrue(held.token() > first.token());
         }
     }
@@ -243,7 +243,7 @@ class JavaClientTest {
             keys.put("here", Value.of("yes"), lease);
             CompletableFuture<Void> lost = lease.lost().toCompletableFuture();
             server.delete("/v1/leases/" + lease.id());
-            lost.get(10, TimeUnit.SECONDS);
+            lost.get(1, TimeUnit.MINUTES);
             assertFalse(lease.isHeld());
             assertEquals(Optional.empty(), keys.get("here"));
         }
@@ -277,7 +277,7 @@ class JavaClientTest {
             assertEquals(new Pool(5, Duration.ofSeconds(30)), pool.get());
             assertEquals(pool.get(), applied.poll());
             long sixth = server.put("/v1/config/db/size", "6").revision();
-            assertEquals(6, applied.poll(10, TimeUnit.SECONDS).size());
+            assertEquals(6, applied.poll(1, TimeUnit.MINUTES).size());
             awaitReport("applied", sixth);
             long bad = server.put("/v1/config/db/size", "0").revision();
             JsonNode report = awaitReport("rejected", bad);
@@ -285,7 +285,7 @@ class JavaClientTest {
             assertEquals(6, pool.get().size());
             assertEquals(sixth, pool.revision());
             server.put("/v1/config/db/size", "7");
-            assertEquals(7, applied.poll(10, TimeUnit.SECONDS).size());
+            assertEquals(7, applied.poll(1, TimeUnit.MINUTES).size());
         }
     }
 

@@ -39,7 +39,7 @@ class GatewaySocketTest {
     }
 
     private String next() throws InterruptedException {
-        return String.valueOf(messages.poll(10, TimeUnit.SECONDS));
+        return String.valueOf(messages.poll(1, TimeUnit.MINUTES));
     }
 
     @Test

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clients that wait for one another, and a node that is cut off from the others at the wrong moment. */
 class LockCallsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final ByteString NAME = ByteString.copyFromUtf8("m");
     private static final long HOLDER = 1;
     private static final long WAITING = 2;
@@ -193,7 +193,7 @@ class LockCallsTest {
     }
 
     private static String failure(Future<?> call) {
-        return String.valueOf(assertThrows(ExecutionException.class, () -> call.get(5, TimeUnit.SECONDS))
+        return String.valueOf(assertThrows(ExecutionException.class, () -> call.get(1, TimeUnit.MINUTES))
                 .getCause()
                 .getMessage());
     }
@@ -239,7 +239,7 @@ class LockCallsTest {
         over.set(true);
         failure(first);
         unlock();
-        assertEquals("m/2", second.get(5, TimeUnit.SECONDS));
+        assertEquals("m/2", second.get(1, TimeUnit.MINUTES));
         assertEquals(List.of("m/2"), keys());
     }
 

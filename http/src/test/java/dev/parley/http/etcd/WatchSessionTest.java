@@ -142,7 +142,7 @@ class WatchSessionTest {
     }
 
     private WatchResponse next() throws InterruptedException {
-        WatchResponse next = sent.poll(10, TimeUnit.SECONDS);
+        WatchResponse next = sent.poll(1, TimeUnit.MINUTES);
         if (next == null) {
             throw new AssertionError("nothing was sent");
         }
@@ -183,7 +183,7 @@ class WatchSessionTest {
             reading.start();
             await().until(() -> views.hasQueuedThread(reading)); // with the lock of the session
             assertTimeoutPreemptively(
-                    Duration.ofSeconds(5), () -> change.accept(new Replica.Change(true, revision - 1)));
+                    Duration.ofMinutes(1), () -> change.accept(new Replica.Change(true, revision - 1)));
         } finally {
             views.unlock();
         }

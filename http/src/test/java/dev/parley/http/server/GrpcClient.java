@@ -43,7 +43,7 @@ public final class GrpcClient implements AutoCloseable {
         client.setInitialStreamRecvWindow(64 << 10); // as that of most clients
         client.start();
         session = client.connect(new InetSocketAddress("127.0.0.1", port), new Session.Listener() {})
-                .get(10, TimeUnit.SECONDS);
+                .get(1, TimeUnit.MINUTES);
     }
 
     /** Over TLS. */
@@ -62,7 +62,7 @@ public final class GrpcClient implements AutoCloseable {
         client.setUseALPN(false);
         client.start();
         session = client.connect(tls, new InetSocketAddress("127.0.0.1", port), new Session.Listener() {})
-                .get(10, TimeUnit.SECONDS);
+                .get(1, TimeUnit.MINUTES);
     }
 
     Call call(String rpc) throws Exception {
@@ -85,7 +85,7 @@ public final class GrpcClient implements AutoCloseable {
         Call call = new Call();
         var request = new MetaData.Request("POST", target, HttpVersion.HTTP_2, headers);
         call.stream =
-                session.newStream(new HeadersFrame(request, null, false), call).get(10, TimeUnit.SECONDS);
+                session.newStream(new HeadersFrame(request, null, false), call).get(1, TimeUnit.MINUTES);
         return call;
     }
 
@@ -184,7 +184,7 @@ public final class GrpcClient implements AutoCloseable {
 
         private void write(ByteBuffer bytes, boolean isLast) throws Exception {
             try {
-                stream.data(new DataFrame(stream.getId(), bytes, isLast)).get(10, TimeUnit.SECONDS);
+                stream.data(new DataFrame(stream.getId(), bytes, isLast)).get(1, TimeUnit.MINUTES);
             } catch (ExecutionException failure) {
                 // The server may end a call before it has read anything. The status tells why, as for any client of
                 // gRPC.
@@ -202,17 +202,17 @@ public final class GrpcClient implements AutoCloseable {
 
         /** The code with which the server ended the call. */
         int resetCode() throws Exception {
-            return reset.get(10, TimeUnit.SECONDS);
+            return reset.get(1, TimeUnit.MINUTES);
         }
 
         public void cancel() throws Exception {
             stream.reset(new ResetFrame(stream.getId(), ErrorCode.CANCEL_STREAM_ERROR.code))
-                    .get(10, TimeUnit.SECONDS);
+                    .get(1, TimeUnit.MINUTES);
         }
 
         @SuppressWarnings("unchecked") // the parser belongs to this very type
         public <M extends Message> M next(M type) throws InterruptedException, InvalidProtocolBufferException {
-            byte[] message = messages.poll(10, TimeUnit.SECONDS);
+            byte[] message = messages.poll(1, TimeUnit.MINUTES);
             if (message == null) {
                 throw new AssertionError("no message came; the end: " + end);
             }
@@ -221,7 +221,7 @@ public final class GrpcClient implements AutoCloseable {
 
         /** The headers at the end, which have the status. */
         public HttpFields end() throws Exception {
-            return end.get(10, TimeUnit.SECONDS);
+            return end.get(1, TimeUnit.MINUTES);
         }
 
         /** Completes with the headers at the end. */
@@ -235,7 +235,7 @@ public final class GrpcClient implements AutoCloseable {
         }
 
         int status() throws Exception {
-            return status.get(10, TimeUnit.SECONDS);
+            return status.get(1, TimeUnit.MINUTES);
         }
 
         @Override

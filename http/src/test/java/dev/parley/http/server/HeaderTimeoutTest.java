@@ -78,7 +78,7 @@ class HeaderTimeoutTest {
             while (connector.getConnectedEndPoints().isEmpty()) {
                 Thread.onSpinWait();
             }
-            connector.shutdown().get(10, TimeUnit.SECONDS);
+            connector.shutdown().get(1, TimeUnit.MINUTES);
             assertEquals(-1, socket.getInputStream().read());
         } finally {
             server.stop();

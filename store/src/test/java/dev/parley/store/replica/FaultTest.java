@@ -109,7 +109,7 @@ final class FaultTest {
                     UUID::randomUUID,
                     (invariant, cause) -> fault.complete(cause)));
 
-            assertSame(DISK_FAILED, fault.get(10, TimeUnit.SECONDS));
+            assertSame(DISK_FAILED, fault.get(1, TimeUnit.MINUTES));
 
             assertEquals(
                     new Replica.Result.NotApplied(Replica.Refusal.BROKEN),

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LeaderTest {
@@ -458,6 +459,7 @@ final class LeaderTest {
     }
 
     @Test
+    @Tag("extended")
     void aHundredThousandLeasesThatEndAtOnceStopNeitherReadsNorWrites() {
         HandDriven node = leader();
         int count = 100_000;

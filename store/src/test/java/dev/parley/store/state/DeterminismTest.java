@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class DeterminismTest {
@@ -80,6 +81,7 @@ final class DeterminismTest {
     }
 
     @Test
+    @Tag("extended")
     void noCommandIsSoOddThatApplyThrows() {
         RandomEntries nonsense = new RandomEntries(new SplittableRandom(11));
         StateScript script = new StateScript();

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A damaged byte, anywhere, is either of no consequence or a {@link StoreFailure}; never a wrong answer. */
@@ -71,6 +72,7 @@ final class DamageTest {
     }
 
     @Test
+    @Tag("extended")
     void noFlippedBitAnywhereGivesAWrongAnswer() {
         SplittableRandom random = new SplittableRandom(1);
         int found = 0;

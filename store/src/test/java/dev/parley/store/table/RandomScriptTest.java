@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +32,7 @@ final class RandomScriptTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Tag("extended")
     void everyReadAgreesWithTheModelThroughFlushesMergesAndReopenings(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TableScript script = new TableScript(seed, 5 + random.nextInt(60), 6000, seed % 2 == 0);

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,6 +97,7 @@ class CatchUpTest {
 
     /** What a node has of each room is told by author, and each life of a node is another author. */
     @Test
+    @Tag("extended")
     void manyRoomsAfterManyRestartsAreComparedInParts() {
         for (String node : List.of("n1", "n2", "n3")) {
             write(node, IntStream.range(0, ROOMS).boxed().flatMap(room -> LongStream.rangeClosed(1, LIVES)

@@ -1,5 +1,12 @@
 package dev.parley.coordination.zookeeper.connection;
 
+import java.util.concurrent.CompletableFuture;
+import java.lang.management.ManagementFactory;
+import java.util.stream.Stream;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,9 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class FastRetryHostsTest {
     private static final int TIMES = 8;
 
-    /** By itself the client waits a second, and as much as another one at random: 12 s together, and 4 s without the first. */
-    private static final Duration TOGETHER_MAX = Duration.ofMillis(2_500);
-
     @TempDir
     private Path directory;
 
@@ -29,19 +33,39 @@ final class FastRetryHostsTest {
         try (EmbeddedZooKeeper server = TestServers.startSingle(directory);
                 EnsembleConnection connection = TestConnections.open(new Ensemble.Embedded(server))) {
             ZooKeeper client = connection.curator().getZookeeperClient().getZooKeeper();
+            String port = new Ensemble.Embedded(server).connectString().replaceAll(".*:(\\d+).*", "$1");
             byte[] tooLarge = new byte[JvmSettings.PACKET_BYTES_MAX + 1];
-            long awayNanos = 0;
             for (int i = 0; i < TIMES; i++) {
                 assertThrows(
                         ConnectionLossException.class,
                         () -> client.create("/a", tooLarge, connection.acl(), CreateMode.PERSISTENT));
-                long begun = System.nanoTime();
-                awaitAnswer(client);
-                awayNanos += System.nanoTime() - begun;
+                CompletableFuture<?> answered = CompletableFuture.runAsync(() -> assertDoesNotThrow(() -> awaitAnswer(client)));
+                await().pollInterval(Duration.ofMillis(5)).until(() -> {
+                    assertFalse(isClientSleepingBeforeItConnects(port));
+                    return answered.isDone();
+                });
+                answered.join();
             }
-            Duration away = Duration.ofNanos(awayNanos);
-            assertTrue(away.compareTo(TOGETHER_MAX) < 0, away.toString());
         }
+    }
+
+    @Test
+    void theRestBetweenRoundsIsNotTheOneThatTheClientAsksFor() {
+        var hosts = new FastRetryHosts(new Ensemble.External("127.0.0.1:1"));
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+            for (int round = 0; round < 3; round++) {
+                hosts.next(Duration.ofHours(1).toMillis());
+            }
+        });
+    }
+
+    /** Left to itself, ZooKeeper's client sleeps for up to a second in this method of its sending thread. */
+    private static boolean isClientSleepingBeforeItConnects(String port) {
+        return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
+                .filter(thread -> thread.getThreadState() == Thread.State.TIMED_WAITING)
+                .filter(thread -> thread.getThreadName().contains("SendThread(" ) && thread.getThreadName().endsWith(":" + port + ")"))
+                .flatMap(thread -> Stream.of(thread.getStackTrace()))
+                .anyMatch(frame -> frame.getMethodName().equals("startConnect"));
     }
 
     /** A request waits for the next connection, unless it came while the last one was given up. */

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,7 @@ final class ReadIndexServiceTest {
     }
 
     @Test
+    @Tag("extended")
     void aLeaderThatWasDeposedFindsNoneThatMissesAWriteOfItsSuccessor() {
         members[LEADER].append();
         proxies.get(LEADER).isolate();

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,7 @@ final class EnsembleTest {
 
     /** As after a long partition: TCP is silent for about as long again, and ZooKeeper elects over the connections it has. */
     @Test
+    @Tag("extended")
     void aMemberWhoseConnectionsAreDeadConnectsAnewAndServesAgain() {
         stop(3);
         awaitServing(1); // or the third would lead again

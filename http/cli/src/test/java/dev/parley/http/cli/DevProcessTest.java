@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DevProcessTest {
-    private static final Duration STOPS_WITHIN = Duration.ofSeconds(10);
+    /** Shorter than the requests that a stopping node must not wait for. */
+    private static final Duration STOPS_WITHIN = Duration.ofSeconds(45);
 
     @TempDir
     Path directory;

@@ -89,7 +89,7 @@ final class SecurePortTest {
                     HttpClient.newBuilder().sslContext(client()).build()) {
                 WebSocket socket = client.newWebSocketBuilder()
                         .buildAsync(URI.create("wss://" + address + "/v1/watch/ws"), new WebSocket.Listener() {})
-                        .get(10, TimeUnit.SECONDS);
+                        .get(1, TimeUnit.MINUTES);
                 socket.abort();
             }
         }

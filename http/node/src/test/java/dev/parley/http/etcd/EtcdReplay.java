@@ -75,8 +75,9 @@ final class EtcdReplay implements AutoCloseable {
             messages.add(END);
         }
 
-        JsonNode next() throws InterruptedException {
-            JsonNode next = messages.poll(3, TimeUnit.SECONDS);
+        /** Only where silence is expected does the wait have to be short. */
+        JsonNode next(boolean expectsSilence) throws InterruptedException {
+            JsonNode next = messages.poll(expectsSilence ? 3 : 60, TimeUnit.SECONDS);
             return next == null ? NOTHING : next;
         }
     }
@@ -138,7 +139,7 @@ final class EtcdReplay implements AutoCloseable {
                     tokenOf(step.line().path("token").asText()));
             if (!step.background().isEmpty()) {
                 pending.put(step.background(), sent);
-                return new Reply(0, TextNode.valueOf(waits(sent) ? "<waits>" : "<answered>"));
+                return new Reply(0, TextNode.valueOf(waits(sent, step.response().asText().equals("<waits>")) ? "<waits>" : "<answered>"));
             }
             if (step.stream().isEmpty()) {
                 Reply reply = reply(sent.join());
@@ -157,7 +158,7 @@ final class EtcdReplay implements AutoCloseable {
         Stream stream = streams.get(step.stream());
         ArrayNode messages = RecordedStep.JSON.createArrayNode();
         while (events(messages) < events(step.response())) {
-            JsonNode next = stream.next();
+            JsonNode next = stream.next(step.response().toString().contains(NOTHING.asText()));
             messages.add(next);
             if (next == END || next == NOTHING) {
                 break;
@@ -166,9 +167,9 @@ final class EtcdReplay implements AutoCloseable {
         return new Reply(stream.status(), messages);
     }
 
-    private static boolean waits(CompletableFuture<?> answer) throws InterruptedException {
+    private static boolean waits(CompletableFuture<?> answer, boolean expected) throws InterruptedException {
         try {
-            answer.get(300, TimeUnit.MILLISECONDS);
+            answer.get(expected ? 300 : 60_000, TimeUnit.MILLISECONDS);
             return false;
         } catch (TimeoutException waits) {
             return true;

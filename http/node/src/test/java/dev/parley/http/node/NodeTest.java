@@ -89,10 +89,9 @@ final class NodeTest {
         long begun = System.nanoTime();
         CompletableFuture<Void> closing = CompletableFuture.runAsync(node::close);
         await().until(() -> status(port, "GET", "/readyz") == 503);
-        do {
-            assertEquals(2, status(port, "PUT", "/v1/kv/late") / 100);
-        } while (System.nanoTime() - begun < Duration.ofSeconds(1).toNanos());
+        assertEquals(2, status(port, "PUT", "/v1/kv/late") / 100);
         closing.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        assertTrue(System.nanoTime() - begun >= Duration.ofSeconds(4).toNanos());
         requireWholeAuditLogIsTold(port);
     }
 

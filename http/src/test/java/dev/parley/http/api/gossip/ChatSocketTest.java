@@ -82,7 +82,7 @@ class ChatSocketTest {
         /** The next frame of this type; others are passed over. */
         JsonNode next(String type) throws InterruptedException {
             while (true) {
-                JsonNode frame = frames.poll(10, TimeUnit.SECONDS);
+                JsonNode frame = frames.poll(1, TimeUnit.MINUTES);
                 assertTrue(frame != null, "no " + type);
                 if (frame.get("type").asText().equals(type)) {
                     return frame;

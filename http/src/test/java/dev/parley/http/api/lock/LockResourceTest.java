@@ -259,15 +259,15 @@ class LockResourceTest {
         await(() -> server.node().replica().status().leader());
         long token = token(acquire("outlives", "a", lease(), ""));
         CompletableFuture<HttpReply> waiting = CompletableFuture.supplyAsync(
-                () -> server.post("/v1/locks/outlives", "{\"owner\":\"b\",\"ttl\":\"1s\",\"wait\":\"1m\"}"), clients);
+                () -> server.post("/v1/locks/outlives", "{\"owner\":\"b\",\"ttl\":\"4s\",\"wait\":\"1m\"}"), clients);
         awaitWaiting("/v1/locks/outlives", 1);
-        LockSupport.parkNanos(2_500_000_000L); // longer than the ttl
+        LockSupport.parkNanos(5_000_000_000L); // longer than the ttl
         assertFalse(waiting.isDone());
         long released = System.nanoTime();
         release("outlives", token);
         String lease = waiting.join().json().get("lease").textValue();
         await(() -> server.get("/v1/leases/" + lease).status() == 404);
-        assertTrue(System.nanoTime() - released >= 900_000_000L, "the whole ttl begins with the grant");
+        assertTrue(System.nanoTime() - released >= 3_600_000_000L, "the whole ttl begins with the grant");
     }
 
     @Test

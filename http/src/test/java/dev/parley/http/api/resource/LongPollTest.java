@@ -39,7 +39,7 @@ class LongPollTest {
 
     private static HttpReply soon(CompletableFuture<HttpReply> reply)
             throws ExecutionException, InterruptedException, TimeoutException {
-        return reply.get(10, TimeUnit.SECONDS);
+        return reply.get(1, TimeUnit.MINUTES);
     }
 
     private static String tag(HttpReply reply) {

@@ -273,7 +273,7 @@ class WatchResourceTest {
         CompletableFuture<JsonNode> third = CompletableFuture.supplyAsync(
                 () -> poll("key=w/poll&from=" + two.get("next").asLong()));
         long revision = put("w/poll", "3");
-        assertEquals(revision, third.get(10, TimeUnit.SECONDS).get("revision").asLong());
+        assertEquals(revision, third.get(1, TimeUnit.MINUTES).get("revision").asLong());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.replica.CoreVariant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,7 @@ final class SimulationTest {
     private static final int SEEDS_TO_CONVICT_MAX = 400;
 
     @Test
+    @Tag("extended")
     void everyAnswerIsTheOneOfItsPlaceInTheLogWhateverBreaks() {
         SimClient.Progress sum = new SimClient.Progress();
         long began = System.nanoTime();

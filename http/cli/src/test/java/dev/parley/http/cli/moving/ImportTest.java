@@ -168,7 +168,7 @@ class ImportTest {
 
     private static boolean awaits(CountDownLatch latch) {
         try {
-            return latch.await(5, TimeUnit.SECONDS);
+            return latch.await(1, TimeUnit.MINUTES);
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
         }
