@@ -1,5 +1,9 @@
 package dev.parley.coordination.outgoing;
 
+import java.nio.file.Path;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.AfterEach;
 import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,6 +15,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.security.KeyStore;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -162,9 +171,8 @@ class OutgoingPostTest {
                             LONG);
             assertEquals(302, answer.status());
             String request = received.get();
-            assertTrue(
-                    request.startsWith("POST /a%20b?c=d HTTP/1.1\r\nHost: localhost:" + server.getLocalPort()),
-                    request);
+            assertTrue(request.startsWith("POST /a%20b?c=d HTTP/1.1\r\n"), request);
+            assertTrue(request.contains("\r\nHost: localhost:" + server.getLocalPort()), request);
             assertTrue(
                     request.contains("\r\nX-Hub-Signature-256: sha256="
                             + "757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17\r\n"),
@@ -183,6 +191,43 @@ class OutgoingPostTest {
             server.setSoTimeout(1);
             assertThrows(SocketTimeoutException.class, server::accept);
         }
+    }
+
+    @Test
+    void aCertificateMustBeTrustedAndNameTheHost(@TempDir Path directory) throws Exception {
+        SSLContext tls = selfSignedForLoopback(directory.resolve("keys.p12"));
+        SSLContext before = SSLContext.getDefault();
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
+        server.start();
+        try {
+            URI named = URI.create("https://127.0.0.1:" + server.getAddress().getPort());
+            URI other = URI.create("https://localhost:" + server.getAddress().getPort());
+            assertThrows(SSLException.class, () -> post(except(Set.of())).send(named, "hook", Map.of(), new byte[0], LONG));
+            SSLContext.setDefault(tls);
+            OutgoingPost trusting = post(except(Set.of()));
+            assertEquals(204, trusting.send(named, "hook", Map.of(), new byte[0], LONG).status());
+            assertThrows(SSLException.class, () -> trusting.send(other, "hook", Map.of(), new byte[0], LONG));
+        } finally {
+            SSLContext.setDefault(before);
+            server.stop(0);
+        }
+    }
+
+    private static SSLContext selfSignedForLoopback(Path file) throws Exception {
+        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        List<String> command = new ArrayList<>(List.of(keytool, "-keystore", file.toString()));
+        command.addAll(List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storepass secret".split(" ")));
+        assertEquals(0, new ProcessBuilder(command).start().waitFor());
+        KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        var keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, "secret".toCharArray());
+        var trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return tls;
     }
 
     @Test
