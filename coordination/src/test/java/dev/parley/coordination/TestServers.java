@@ -1,18 +1,18 @@
 package dev.parley.coordination;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** Real servers in this JVM, with short times. */
 public final class TestServers {

@@ -91,6 +91,7 @@ public final class JsonParser {
     }
 
     private JsonSyntaxException malformed(String reason) {
-        return new JsonSyntaxException(reason + " at character " + (tokens.currentLocation().getCharOffset() + 1));
+        return new JsonSyntaxException(
+                reason + " at character " + (tokens.currentLocation().getCharOffset() + 1));
     }
 }

@@ -20,7 +20,8 @@ class JsonParserTest {
 
     @Test
     void anythingButOneValueIsRefusedWithItsPosition() {
-        for (String text : List.of("", "1 2", "[1,", "[1,]", "{a:1}", "01", "NaN", "1e99999999999", "[".repeat(100_000))) {
+        for (String text :
+                List.of("", "1 2", "[1,", "[1,]", "{a:1}", "01", "NaN", "1e99999999999", "[".repeat(100_000))) {
             var refused = assertThrows(JsonSyntaxException.class, () -> JsonParser.parse(text), text);
             assertTrue(refused.getMessage().matches("(?s).* at character \\d+"), refused::getMessage);
         }

@@ -48,7 +48,8 @@ final class BoundedAnswerReader implements Response.Listener {
     public void onFailure(Response response, Throwable failure) {
         answer.completeExceptionally(
                 switch (failure) {
-                    case EOFException ended -> new EOFException("the connection was closed before the end of the answer");
+                    case EOFException ended ->
+                        new EOFException("the connection was closed before the end of the answer");
                     case IOException other -> other;
                     default -> new IOException("the answer is not valid HTTP/1.1", failure);
                 });

@@ -86,7 +86,8 @@ public final class OutgoingPost implements AutoCloseable {
                     signature.ifPresent(signing -> fields.put(BodySignature.HEADER, signing.of(body)));
                 });
         var reader = new BoundedAnswerReader(patience.body());
-        CompletableFuture<Connection> connection = http.resolveDestination(request).newConnection();
+        CompletableFuture<Connection> connection =
+                http.resolveDestination(request).newConnection();
         CompletableFuture<OutgoingAnswer> answer = connection.thenCompose(opened -> {
             opened.send(request, reader);
             return reader.answer();

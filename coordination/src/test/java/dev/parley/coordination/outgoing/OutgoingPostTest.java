@@ -1,25 +1,12 @@
 package dev.parley.coordination.outgoing;
 
-import java.nio.file.Path;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayInputStream;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import java.security.KeyStore;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManagerFactory;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,14 +16,26 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OutgoingPostTest {
     private static final OutgoingPost.Patience LONG = new OutgoingPost.Patience(1_000, Duration.ofMinutes(1));
@@ -91,9 +90,11 @@ class OutgoingPostTest {
         return head;
     }
 
-    private static String send(OutgoingPost post, ServerSocket server, String target, int bodyBytesMax) throws Exception {
+    private static String send(OutgoingPost post, ServerSocket server, String target, int bodyBytesMax)
+            throws Exception {
         URI url = URI.create("http://127.0.0.1:" + server.getLocalPort() + target);
-        OutgoingAnswer answer = post.send(url, "hook", Map.of(), new byte[0], new OutgoingPost.Patience(bodyBytesMax, LONG.within()));
+        OutgoingAnswer answer =
+                post.send(url, "hook", Map.of(), new byte[0], new OutgoingPost.Patience(bodyBytesMax, LONG.within()));
         return answer.status() + " " + new String(answer.body(), StandardCharsets.ISO_8859_1);
     }
 
@@ -204,10 +205,13 @@ class OutgoingPostTest {
         try {
             URI named = URI.create("https://127.0.0.1:" + server.getAddress().getPort());
             URI other = URI.create("https://localhost:" + server.getAddress().getPort());
-            assertThrows(SSLException.class, () -> post(except(Set.of())).send(named, "hook", Map.of(), new byte[0], LONG));
+            assertThrows(
+                    SSLException.class, () -> post(except(Set.of())).send(named, "hook", Map.of(), new byte[0], LONG));
             SSLContext.setDefault(tls);
             OutgoingPost trusting = post(except(Set.of()));
-            assertEquals(204, trusting.send(named, "hook", Map.of(), new byte[0], LONG).status());
+            assertEquals(
+                    204,
+                    trusting.send(named, "hook", Map.of(), new byte[0], LONG).status());
             assertThrows(SSLException.class, () -> trusting.send(other, "hook", Map.of(), new byte[0], LONG));
         } finally {
             SSLContext.setDefault(before);
@@ -216,9 +220,11 @@ class OutgoingPostTest {
     }
 
     private static SSLContext selfSignedForLoopback(Path file) throws Exception {
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         List<String> command = new ArrayList<>(List.of(keytool, "-keystore", file.toString()));
-        command.addAll(List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storepass secret".split(" ")));
+        command.addAll(
+                List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storepass secret".split(" ")));
         assertEquals(0, new ProcessBuilder(command).start().waitFor());
         KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
         var keys = KeyManagerFactory.getInstance("PKIX");

@@ -40,7 +40,9 @@ class FailOverTest {
     @BeforeAll
     static void loadTheHttpClient() {
         try (var node = FakeNode.start(FakeNode.of(200, "{}"))) {
-            ParleyClient.of(settings(node).withTimeout(Duration.ofMinutes(2))).keys().put("a", "1");
+            ParleyClient.of(settings(node).withTimeout(Duration.ofMinutes(2)))
+                    .keys()
+                    .put("a", "1");
         }
     }
 
@@ -81,7 +83,8 @@ class FailOverTest {
         // On a slow machine the time may be up before anything was sent, which is another case.
         for (Duration timeout = Duration.ofSeconds(1); ; timeout = timeout.multipliedBy(2)) {
             try (var broken = FakeNode.start(FakeNode.broken())) {
-                KeyClient keys = ParleyClient.of(settings(broken).withTimeout(timeout)).keys();
+                KeyClient keys =
+                        ParleyClient.of(settings(broken).withTimeout(timeout)).keys();
                 Outcome outcome = outcome(() -> keys.put("a", "1"));
                 if (!broken.asked.isEmpty()) {
                     assertEquals(Outcome.UNKNOWN, outcome);

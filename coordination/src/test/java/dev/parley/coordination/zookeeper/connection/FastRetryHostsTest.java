@@ -1,21 +1,20 @@
 package dev.parley.coordination.zookeeper.connection;
 
-import java.util.concurrent.CompletableFuture;
-import java.lang.management.ManagementFactory;
-import java.util.stream.Stream;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.JvmSettings;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.ZooKeeper;
@@ -39,7 +38,8 @@ final class FastRetryHostsTest {
                 assertThrows(
                         ConnectionLossException.class,
                         () -> client.create("/a", tooLarge, connection.acl(), CreateMode.PERSISTENT));
-                CompletableFuture<?> answered = CompletableFuture.runAsync(() -> assertDoesNotThrow(() -> awaitAnswer(client)));
+                CompletableFuture<?> answered =
+                        CompletableFuture.runAsync(() -> assertDoesNotThrow(() -> awaitAnswer(client)));
                 await().pollInterval(Duration.ofMillis(5)).until(() -> {
                     assertFalse(isClientSleepingBeforeItConnects(port));
                     return answered.isDone();
@@ -63,7 +63,8 @@ final class FastRetryHostsTest {
     private static boolean isClientSleepingBeforeItConnects(String port) {
         return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
                 .filter(thread -> thread.getThreadState() == Thread.State.TIMED_WAITING)
-                .filter(thread -> thread.getThreadName().contains("SendThread(" ) && thread.getThreadName().endsWith(":" + port + ")"))
+                .filter(thread -> thread.getThreadName().contains("SendThread(")
+                        && thread.getThreadName().endsWith(":" + port + ")"))
                 .flatMap(thread -> Stream.of(thread.getStackTrace()))
                 .anyMatch(frame -> frame.getMethodName().equals("startConnect"));
     }

@@ -139,7 +139,10 @@ final class EtcdReplay implements AutoCloseable {
                     tokenOf(step.line().path("token").asText()));
             if (!step.background().isEmpty()) {
                 pending.put(step.background(), sent);
-                return new Reply(0, TextNode.valueOf(waits(sent, step.response().asText().equals("<waits>")) ? "<waits>" : "<answered>"));
+                return new Reply(
+                        0,
+                        TextNode.valueOf(
+                                waits(sent, step.response().asText().equals("<waits>")) ? "<waits>" : "<answered>"));
             }
             if (step.stream().isEmpty()) {
                 Reply reply = reply(sent.join());

@@ -87,7 +87,10 @@ class SwitchableReplicaTest {
                 assertEquals(200, server.get("/livez").status());
             }
             assertTrue(polls.stream().noneMatch(CompletableFuture::isDone), "they still wait");
-            assertEquals(304, server.get("/v1/kv/watched?consistency=stale", "Prefer: wait=1", "If-None-Match: \"3\"").status());
+            assertEquals(
+                    304,
+                    server.get("/v1/kv/watched?consistency=stale", "Prefer: wait=1", "If-None-Match: \"3\"")
+                            .status());
         }
     }
 }

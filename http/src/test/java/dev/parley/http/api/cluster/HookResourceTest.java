@@ -1,6 +1,5 @@
 package dev.parley.http.api.cluster;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.parley.coordination.event.Event;
@@ -9,6 +8,7 @@ import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -119,7 +119,11 @@ final class HookResourceTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(named, new TreeSet<>(Event.NAMES_FOR_HOOKS));
         for (String event : List.of("breaker_opened", "breaker_half_opened", "breaker_closed")) {
-            assertEquals(201, server.put("/v1/hooks/" + event, hook(event, "http://127.0.0.1/")).status(), event);
+            assertEquals(
+                    201,
+                    server.put("/v1/hooks/" + event, hook(event, "http://127.0.0.1/"))
+                            .status(),
+                    event);
             server.delete("/v1/hooks/" + event);
         }
     }
