@@ -185,6 +185,14 @@
   # A port, PARLEY_ETCD_PORT
   #port:
 
+  # The etcd release that the node reports to etcd's clients. Change it if a tool insists on another one.
+  # Text, PARLEY_ETCD_VERSION
+  #version: 3.5.30
+
+  # How often an idle etcd watch that asked for progress notifications gets one; 1s to 1h.
+  # A duration, PARLEY_ETCD_PROGRESS_INTERVAL
+  #progress-interval: 10m
+
 #zookeeper:
   # An external ZooKeeper ensemble: host:port,host:port/path. Without it the node runs a ZooKeeper server of its
   # own, see zookeeper.embedded. Only one of the two can be set.

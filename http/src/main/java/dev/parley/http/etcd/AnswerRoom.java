@@ -29,4 +29,10 @@ final class AnswerRoom implements LongConsumer {
             taken += more;
         }
     }
+
+    /** Gives the memory back, because the answer was discarded. */
+    void release() {
+        heap.release(taken - HeapShare.UNCOUNTED_BYTES);
+        taken = HeapShare.UNCOUNTED_BYTES;
+    }
 }

@@ -16,6 +16,8 @@ import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.store.access.Need;
 import dev.parley.store.command.AccessCommand;
+import dev.parley.store.data.Bounds;
+import dev.parley.store.data.Limits;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
@@ -215,7 +217,13 @@ final class AuthCalls {
     private HeaderResponse grant(AuthUserRoleRequest request, CallScope scope) {
         Access.User user = user(request.getUser(), scope);
         List<String> roles = new ArrayList<>(user.roles());
+        if (!Bounds.isName(request.getRole())) {
+            throw AuthEntries.refused("role name not found");
+        }
         if (!roles.contains(request.getRole())) {
+            if (roles.size() == Limits.LABELS_MAX) {
+                throw AuthEntries.refused("a user can have at most " + Limits.LABELS_MAX + " roles");
+            }
             roles.add(request.getRole());
         }
         return entries.submit(AuthEntries.with(user, roles), scope);

@@ -10,13 +10,8 @@ import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.HashKVRequest;
 import dev.parley.http.etcd.message.HashResponse;
 import dev.parley.http.etcd.message.HeaderResponse;
-import dev.parley.http.etcd.message.Member;
-import dev.parley.http.etcd.message.MemberListRequest;
-import dev.parley.http.etcd.message.MemberRequest;
-import dev.parley.http.etcd.message.MembersResponse;
 import dev.parley.http.etcd.message.MoveLeaderRequest;
 import dev.parley.http.etcd.message.StatusResponse;
-import dev.parley.store.command.MemberCommand;
 import dev.parley.store.proof.RevisionTree;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.ReplicaConfig;
@@ -28,54 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** The services {@code Cluster} and {@code Maintenance}. */
+/** The service {@code Maintenance}. */
 record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
     /** In place of the compaction revision while all history is kept. */
     private static final long NEVER = -1;
-
-    // -- members --------------------------------------------------------------------------------------------------
-
-    MembersResponse members(MemberListRequest request, CallScope scope) {
-        try (StateView view = store.open(!request.getLinearizable(), scope)) {
-            return members(view);
-        }
-    }
-
-    private MembersResponse members(StateView view) {
-        MembersResponse.Builder answer = MembersResponse.newBuilder().setHeader(headers.withoutRevision());
-        Members.all(view)
-                .forEach(member -> answer.addMembers(Member.newBuilder()
-                        .setID(Headers.idOf(member.node()))
-                        .setName(member.node())
-                        .addPeerURLs(member.url())
-                        .addClientURLs(member.url())));
-        return answer.build();
-    }
-
-    MembersResponse remove(MemberRequest request, CallScope scope) {
-        String name = nameOf(request.getID(), scope);
-        if (node.facts().alive().contains(name)) {
-            throw EtcdFailure.of(Code.FAILED_PRECONDITION, "member " + name + " is alive; stop it first");
-        }
-        store.submit(new MemberCommand.RemoveMember(name), scope);
-        return members(MemberListRequest.getDefaultInstance(), scope);
-    }
-
-    /** Nodes join by themselves, with the address that is configured. */
-    HeaderResponse change(MemberRequest request, CallScope scope) {
-        throw EtcdFailure.unimplemented(
-                "member " + nameOf(request.getID(), scope) + " is changed by its own configuration");
-    }
-
-    private String nameOf(long id, CallScope scope) {
-        try (StateView view = store.open(false, scope)) {
-            return Members.all(view).stream()
-                    .map(Members.Member::node)
-                    .filter(name -> Headers.idOf(name) == id)
-                    .findFirst()
-                    .orElseThrow(() -> EtcdFailure.etcd(Code.NOT_FOUND, "member not found"));
-        }
-    }
 
     /** Whoever leads writes nothing that others cannot, so there is no reason to choose. */
     HeaderResponse moveLeader(MoveLeaderRequest request, CallScope scope) {
@@ -88,10 +39,9 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
         }
     }
 
-    // -- maintenance ----------------------------------------------------------------------------------------------
-
     StatusResponse status(Empty request, CallScope scope) {
         Replica.Status status = node.replica().status();
+        EtcdOptions options = node.options();
         try (StateView view = store.open(true, scope)) {
             long applied = view.position().applied().value();
             long bytes = Math.max(1, node.facts().tableBytes());
@@ -108,7 +58,9 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
                     .forEach(alarm -> errors.add("memberID:" + Headers.idOf(node.name()) + " alarm:" + alarm + " "));
             return StatusResponse.newBuilder()
                     .setHeader(headers.at(view.position().revision()))
-                    .setVersion(EtcdApi.VERSION)
+                    .setVersion(options.version())
+                    .setStorageVersion(options.reportsStorageVersion() ? options.clusterVersion() : "")
+                    .setIsLearner(MemberCalls.isLearner(node.facts().voters(), node.name()))
                     .setDbSize(bytes)
                     .setDbSizeInUse(bytes)
                     .setLeader(leader)

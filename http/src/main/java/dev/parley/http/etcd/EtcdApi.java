@@ -10,11 +10,6 @@ import java.util.Optional;
  * before the first call.
  */
 public final class EtcdApi {
-    /** Clients choose their paths, and what they ask for, by it. */
-    static final String VERSION = "3.5.21";
-
-    static final String CLUSTER_VERSION = "3.5.0";
-
     private final EtcdNode node;
     private Optional<Calls> calls = Optional.empty();
 
@@ -46,6 +41,7 @@ public final class EtcdApi {
                 byPath.put(call.path(), call);
                 byRpc.put(call.rpc(), call);
             }
+            new HealthCalls(node).all().forEach(call -> byRpc.put(call.rpc(), call));
             for (String former : List.of("revoke", "timetolive", "leases")) {
                 byPath.put("kv/lease/" + former, byPath.get("lease/" + former));
             }

@@ -17,7 +17,7 @@ public final class EtcdCall {
 
     public sealed interface Serving {
         /** One answer to one request. */
-        record Single(BiFunction<Message, CallScope, Message> answer) implements Serving {}
+        record Single(BiFunction<Message, CallScope, UnaryReply> answer) implements Serving {}
 
         /**
          * @param admit refuses the caller, or returns what serves the stream. It may take the client's first message from the exchange, and
@@ -39,9 +39,15 @@ public final class EtcdCall {
         this.serving = serving;
     }
 
-    @SuppressWarnings("unchecked") // whoever reads the request makes it of this very type
     static <Q extends Message> EtcdCall single(
             String path, String rpc, Q type, CallNeeds<Q> needs, BiFunction<Q, CallScope, ? extends Message> answer) {
+        return unary(path, rpc, type, needs, (sent, scope) -> new UnaryReply.Whole(answer.apply(sent, scope)));
+    }
+
+    /** As {@link #single}, for a call whose response may have to be streamed. */
+    @SuppressWarnings("unchecked") // whoever reads the request makes it of this very type
+    static <Q extends Message> EtcdCall unary(
+            String path, String rpc, Q type, CallNeeds<Q> needs, BiFunction<Q, CallScope, UnaryReply> answer) {
         return new EtcdCall(path, rpc, type, new Serving.Single((sent, scope) -> {
             needs.admit(scope.caller(), rpc);
             needs.require(scope.caller(), (Q) sent);

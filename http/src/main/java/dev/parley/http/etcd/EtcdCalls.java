@@ -42,9 +42,9 @@ final class EtcdCalls {
         StateAccess store = new StateAccess(node.replica(), node.limits(), node.access());
         Headers headers = new Headers(node);
         List<EtcdCall> all = new ArrayList<>();
-        all.addAll(keys(new KeyCalls(store, headers)));
+        all.addAll(keys(new KeyCalls(store, headers, new RangeReplies(node.replica(), headers))));
         all.addAll(leases(new LeaseCalls(store, headers)));
-        all.addAll(cluster(new ClusterCalls(node, store, headers)));
+        all.addAll(cluster(new MemberCalls(node, store, headers), new ClusterCalls(node, store, headers)));
         all.add(EtcdCall.answers(
                 "maintenance/snapshot",
                 "etcdserverpb.Maintenance/Snapshot",
@@ -66,14 +66,11 @@ final class EtcdCalls {
 
     private static List<EtcdCall> keys(KeyCalls keys) {
         String service = "etcdserverpb.KV/";
+        RangeRequest range = RangeRequest.getDefaultInstance();
+        CallNeeds<RangeRequest> toReadRange =
+                CallNeeds.toRead(asked -> List.of(read(KeyRequests.range(asked.getKey(), asked.getRangeEnd()))));
         return List.of(
-                EtcdCall.single(
-                        "kv/range",
-                        service + "Range",
-                        RangeRequest.getDefaultInstance(),
-                        CallNeeds.toRead(
-                                range -> List.of(read(KeyRequests.range(range.getKey(), range.getRangeEnd())))),
-                        keys::range),
+                EtcdCall.unary("kv/range", service + "Range", range, toReadRange, keys::range),
                 EtcdCall.single(
                         "kv/put", service + "Put", PutRequest.getDefaultInstance(), CallNeeds.ofCommands(), keys::put),
                 EtcdCall.single(
@@ -82,7 +79,7 @@ final class EtcdCalls {
                         DeleteRangeRequest.getDefaultInstance(),
                         CallNeeds.ofCommands(),
                         keys::deleteRange),
-                EtcdCall.single(
+                EtcdCall.unary(
                         "kv/txn",
                         service + "Txn",
                         TxnRequest.getDefaultInstance(),
@@ -94,7 +91,8 @@ final class EtcdCalls {
                         service + "Compact",
                         CompactionRequest.getDefaultInstance(),
                         CallNeeds.toChange(WRITE_CLUSTER),
-                        keys::compact));
+                        keys::compact),
+                EtcdCall.answers("kv/rangestream", service + "RangeStream", range, toReadRange, keys::rangeStream));
     }
 
     private static List<EtcdCall> leases(LeaseCalls leases) {
@@ -133,7 +131,7 @@ final class EtcdCalls {
                         leases::keepAlive));
     }
 
-    private static List<EtcdCall> cluster(ClusterCalls cluster) {
+    private static List<EtcdCall> cluster(MemberCalls memberCalls, ClusterCalls cluster) {
         String members = "etcdserverpb.Cluster/";
         String service = "etcdserverpb.Maintenance/";
         MemberRequest member = MemberRequest.getDefaultInstance();
@@ -144,25 +142,25 @@ final class EtcdCalls {
                         members + "MemberList",
                         MemberListRequest.getDefaultInstance(),
                         CallNeeds.open(),
-                        cluster::members),
+                        memberCalls::list),
                 EtcdCall.single(
                         "cluster/member/remove",
                         members + "MemberRemove",
                         member,
                         CallNeeds.toChange(WRITE_CLUSTER),
-                        cluster::remove),
+                        memberCalls::remove),
                 EtcdCall.single(
                         "cluster/member/update",
                         members + "MemberUpdate",
                         member,
                         CallNeeds.toChange(WRITE_CLUSTER),
-                        cluster::change),
+                        memberCalls::update),
                 EtcdCall.single(
                         "cluster/member/promote",
                         members + "MemberPromote",
                         member,
                         CallNeeds.toChange(WRITE_CLUSTER),
-                        cluster::change),
+                        memberCalls::promote),
                 EtcdCall.refused(
                         "cluster/member/add",
                         members + "MemberAdd",

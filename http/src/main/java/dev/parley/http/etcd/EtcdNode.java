@@ -27,4 +27,5 @@ public record EtcdNode(
         WatcherRegistry watches,
         Path scratch,
         RequestLimits limits,
-        AccessControl access) {}
+        AccessControl access,
+        EtcdOptions options) {}

@@ -75,10 +75,7 @@ public final class GatewayResource implements Protocol {
     }
 
     private Answer version(ApiRequest request, String rest) {
-        JsonWriter json = new JsonWriter(64);
-        json.object().name("etcdserver").text(EtcdApi.VERSION);
-        json.name("etcdcluster").text(EtcdApi.CLUSTER_VERSION);
-        return Answer.json(200, json.end());
+        return JsonReplies.version(api.node().options());
     }
 
     private Answer health(ApiRequest request, String rest) {
@@ -122,11 +119,8 @@ public final class GatewayResource implements Protocol {
             }
         });
         return switch (call.serving()) {
-            case EtcdCall.Serving.Single single -> {
-                JsonWriter json = new JsonWriter(1 << 10); // its room was taken, or it says what was changed
-                JsonMessages.write(json, single.answer().apply(first.orElse(call.request()), scope));
-                yield Answer.json(200, json);
-            }
+            case EtcdCall.Serving.Single single ->
+                JsonReplies.answer(single.answer().apply(first.orElse(call.request()), scope));
             case EtcdCall.Serving.Stream stream ->
                 Answer.of(200)
                         .messages(

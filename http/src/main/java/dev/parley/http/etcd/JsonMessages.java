@@ -26,6 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class JsonMessages {
     private static final Map<Descriptor, Map<String, FieldDescriptor>> FIELDS = new ConcurrentHashMap<>();
 
+    /** More than any request may have in one list. Three bytes of JSON would otherwise become an object, a million times over. */
+    private static final int ELEMENTS_MAX = 1_024;
+
     private JsonMessages() {}
 
     // -- writing --------------------------------------------------------------------------------------------------
@@ -33,16 +36,20 @@ final class JsonMessages {
     static void write(JsonWriter json, Message message) {
         json.object();
         for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
-            json.name(field.getKey().getName());
-            if (field.getKey().isRepeated()) {
-                json.array();
-                ((List<?>) field.getValue()).forEach(value -> value(json, field.getKey(), value));
-                json.endArray();
-            } else {
-                value(json, field.getKey(), field.getValue());
-            }
+            writeField(json, field.getKey(), field.getValue());
         }
         json.end();
+    }
+
+    static void writeField(JsonWriter json, FieldDescriptor field, Object content) {
+        json.name(field.getName());
+        if (field.isRepeated()) {
+            json.array();
+            ((List<?>) content).forEach(value -> value(json, field, value));
+            json.endArray();
+        } else {
+            value(json, field, content);
+        }
     }
 
     private static void value(JsonWriter json, FieldDescriptor field, Object value) {
@@ -103,6 +110,11 @@ final class JsonMessages {
                 into.setField(field, value(in, into, field));
             } else if (in.currentToken() == JsonToken.START_ARRAY) {
                 while (in.nextToken() != JsonToken.END_ARRAY) {
+                    if (into.getRepeatedFieldCount(field) == ELEMENTS_MAX) {
+                        throw field.getType() == FieldDescriptor.Type.MESSAGE
+                                ? EtcdFailure.tooManyOperations()
+                                : EtcdFailure.tooLarge();
+                    }
                     into.addRepeatedField(field, value(in, into, field));
                 }
             } else {

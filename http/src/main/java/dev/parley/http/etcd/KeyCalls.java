@@ -8,9 +8,7 @@ import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.http.etcd.message.PutRequest;
 import dev.parley.http.etcd.message.PutResponse;
 import dev.parley.http.etcd.message.RangeRequest;
-import dev.parley.http.etcd.message.RangeResponse;
 import dev.parley.http.etcd.message.TxnRequest;
-import dev.parley.http.etcd.message.TxnResponse;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.Command.Precondition;
@@ -24,10 +22,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
-import dev.parley.store.view.EtcdEvaluation;
-import dev.parley.store.view.RangeReader;
 import java.util.List;
-import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,26 +35,22 @@ final class KeyCalls {
 
     private final StateAccess store;
     private final Headers headers;
-    private final KnownCounts counts = new KnownCounts();
+    private final RangeReplies ranges;
 
-    KeyCalls(StateAccess store, Headers headers) {
+    KeyCalls(StateAccess store, Headers headers, RangeReplies ranges) {
+        this.ranges = ranges;
         this.store = store;
         this.headers = headers;
     }
 
-    RangeResponse range(RangeRequest request, CallScope scope) {
+    UnaryReply range(RangeRequest request, CallScope scope) {
         RangeRead read = KeyRequests.read(request);
-        try (StateView view = store.open(request.getSerializable(), scope)) {
-            long revision = read.revision() == 0 ? view.position().revision() : read.revision();
-            OptionalLong known = counts.at(read.range(), revision);
-            return switch (RangeReader.read(view, read, new AnswerRoom(scope.heap()), known)) {
-                case RangeReader.Answer.Read(long newest, RangeRead.Found found) -> {
-                    counts.learn(read, revision, found);
-                    yield KeyAnswers.range(headers.at(newest), found);
-                }
-                case RangeReader.Answer.Refused(Outcome.Refused why) -> throw EtcdFailure.of(why);
-            };
-        }
+        return ranges.range(store.open(request.getSerializable(), scope), read, scope);
+    }
+
+    void rangeStream(RangeRequest request, EtcdExchange exchange) {
+        RangeRead read = KeyRequests.read(request);
+        ranges.rangeStream(store.open(request.getSerializable(), exchange.scope()), read, exchange);
     }
 
     /** One without options is an ordinary put, which takes less of the log, unless its value is larger than those may be. */
@@ -127,25 +118,16 @@ final class KeyCalls {
         }
     }
 
-    TxnResponse transaction(TxnRequest request, CallScope scope) {
+    UnaryReply transaction(TxnRequest request, CallScope scope) {
         requireSmall(request);
         EtcdTransaction transaction = KeyRequests.transaction(request);
         if (transaction.onlyReads()) {
             store.requireWithinLimits(transaction);
-            return read(transaction, KeyRequests.isSerializable(request), scope);
+            return ranges.transaction(store.open(KeyRequests.isSerializable(request), scope), transaction, scope);
         }
         StateAccess.Done done = store.submit(transaction, scope);
-        return KeyAnswers.transaction(headers.at(done.revision()), (EtcdTransactionDone) done.outcome());
-    }
-
-    private TxnResponse read(EtcdTransaction transaction, boolean stale, CallScope scope) {
-        try (StateView view = store.open(stale, scope)) {
-            return switch (EtcdEvaluation.read(view, transaction, new AnswerRoom(scope.heap()))) {
-                case EtcdTransactionDone done -> KeyAnswers.transaction(headers.at(done.revision()), done);
-                case Outcome.Refused why -> throw EtcdFailure.of(why);
-                case Outcome.Done other -> throw StateAccess.unexpected(other);
-            };
-        }
+        return new UnaryReply.Whole(
+                KeyAnswers.transaction(headers.at(done.revision()), (EtcdTransactionDone) done.outcome()));
     }
 
     /** Giving up what is given up already is no error of the store, but one of etcd. */

@@ -15,14 +15,21 @@ import java.util.Optional;
 final class OpenWatch {
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
-    private static final long SILENCE_NANOS_MAX = Duration.ofMinutes(10).toNanos();
-
     final long id;
-    final WatchCreateRequest request;
+
+    // The request itself is not kept, because it refers to the whole buffer that it arrived in.
+    final boolean wantsPrevious;
+    final boolean wantsFragments;
+    final boolean wantsProgress;
+
     final WatchCursor cursor;
     Optional<Step.Changed> found = Optional.empty();
     boolean rests;
     boolean isAwaitingChange;
+
+    /** Whether the replica is being asked if the watch has missed anything in revisions that were compacted. */
+    boolean isCheckingGap;
+
     long sentNanos;
     private final Runnable end;
 
@@ -33,7 +40,9 @@ final class OpenWatch {
     OpenWatch(long id, WatchCreateRequest request, long newest, long now, Runnable end) {
         this.end = end;
         this.id = id;
-        this.request = request;
+        this.wantsPrevious = request.getPrevKv();
+        this.wantsFragments = request.getFragment();
+        this.wantsProgress = request.getProgressNotify();
         long from = request.getStartRevision() == 0 ? newest + 1 : request.getStartRevision();
         this.cursor = new WatchCursor(watch(range(request), request.getFiltersList()), from);
         this.sentNanos = now;
@@ -63,7 +72,7 @@ final class OpenWatch {
     }
 
     /** Whether its client wants to hear that nothing happened. */
-    boolean isSilent(long now) {
-        return request.getProgressNotify() && now - sentNanos > SILENCE_NANOS_MAX;
+    boolean isSilent(long now, Duration interval) {
+        return wantsProgress && now - sentNanos >= interval.toNanos();
     }
 }

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** The watches of one stream, and what they have to tell next. Guarded by the lock of their session. */
@@ -31,10 +32,13 @@ final class OpenWatches {
     /** After it a watch looks again, though nothing changed. The replica remembers one that was canceled for so long. */
     private static final Duration REST = Duration.ofMinutes(1);
 
-    /** Told, on a thread of its own, that the range of a watch that rests has changed. */
+    /** Receives the replica's answers, each on a thread of its own. */
     interface Waker {
-        /** @param ended whether the replica will answer no more */
-        void wake(OpenWatch watch, Replica.Change change, boolean ended);
+        /**
+         * @param update must run under the session's lock; returns whether a watch has to look again
+         * @param ended whether the replica will answer no more
+         */
+        void wake(BooleanSupplier update, boolean ended);
     }
 
     private final Caller caller;
@@ -43,6 +47,7 @@ final class OpenWatches {
     private final LongSupplier nanos;
     private final SharedEvents shared;
     private final HeapShare.Part heap;
+    private final Duration progressInterval;
     private final Waker waker;
 
     private final Map<Long, OpenWatch> byId = new HashMap<>();
@@ -59,7 +64,9 @@ final class OpenWatches {
             LongSupplier nanos,
             SharedEvents shared,
             HeapShare.Part heap,
+            Duration progressInterval,
             Waker waker) {
+        this.progressInterval = progressInterval;
         this.caller = caller;
         this.replica = replica;
         this.messages = messages;
@@ -102,6 +109,9 @@ final class OpenWatches {
 
     /** In the words of etcd. */
     private Optional<String> faultOf(WatchCreateRequest request) {
+        if (request.getStartRevision() < 0) {
+            return Optional.of(EtcdFailure.compacted().text());
+        }
         if (request.getWatchId() != 0 && byId.containsKey(request.getWatchId())) {
             return Optional.of("mvcc: duplicate watch ID provided on the WatchStream");
         }
@@ -184,6 +194,9 @@ final class OpenWatches {
                     .filter(watch -> watch.found.isPresent())
                     .min(Comparator.comparingLong(OpenWatch::foundRevision));
             if (first.isEmpty()) {
+                if (isProgressDue() && isAnyCheckingGap()) {
+                    return next; // progress has to wait for the result, which wakes the watch
+                }
                 if (isProgressDue() && wakeThoseBehind(newest)) {
                     continue;
                 }
@@ -194,6 +207,11 @@ final class OpenWatches {
                 next.add(message);
                 bytes += message.getSerializedSize();
             }
+            look(
+                    first.get(),
+                    view,
+                    newest,
+                    next); // a watch that is up to date must know it before a slow client holds it up
         }
         return next;
     }
@@ -217,7 +235,11 @@ final class OpenWatches {
                     return;
                 }
                 case Step.Gone(long compacted) -> {
-                    into.add(gone(watch, compacted));
+                    if (watch.isAwaitingChange) {
+                        checkGap(watch);
+                    } else {
+                        into.add(gone(watch, compacted));
+                    }
                     return;
                 }
             }
@@ -231,33 +253,52 @@ final class OpenWatches {
 
     private void rest(OpenWatch watch) {
         watch.rests = true;
-        if (!watch.isAwaitingChange) {
-            watch.isAwaitingChange = true;
-            long began = nanos.getAsLong();
-            replica.awaitFirstChange(
-                    Keyspace.KV, watch.cursor.watch().range(), watch.cursor.next() - 1, REST, change -> {
-                        boolean ended = !change.found() && nanos.getAsLong() - began < REST.toNanos() / 2;
-                        // The replica's own thread calls, and must not wait for the lock, which is held while history
-                        // is read.
-                        Thread.ofVirtual().name("parley-etcd-watch").start(() -> waker.wake(watch, change, ended));
-                    });
+        if (watch.isAwaitingChange) {
+            return;
+        }
+        watch.isAwaitingChange = true;
+        Duration quarter = progressInterval.dividedBy(4); // a notification is at most so late
+        Duration timeout = watch.wantsProgress && quarter.compareTo(REST) < 0 ? quarter : REST;
+        awaitChange(watch, timeout, () -> watch.isAwaitingChange = false);
+    }
+
+    /**
+     * A watch that was woken for progress has not read the revisions since it began to rest, and some have been compacted. The replica
+     * has been following them for the watch, so it can tell whether any of them changed the range.
+     */
+    private void checkGap(OpenWatch watch) {
+        watch.rests = true;
+        if (!watch.isCheckingGap) {
+            watch.isCheckingGap = true;
+            awaitChange(watch, Duration.ZERO, () -> watch.isCheckingGap = false);
         }
     }
 
-    /** @return whether the watch is still there, and so has to look */
-    boolean wake(OpenWatch watch, Replica.Change change) {
-        watch.isAwaitingChange = false;
-        watch.cursor.skip(change.unchangedUpTo());
-        if (byId.get(watch.id) != watch) {
-            return false;
-        }
-        watch.rests = false;
-        return true;
+    private boolean isAnyCheckingGap() {
+        return byId.values().stream().anyMatch(watch -> watch.isCheckingGap);
+    }
+
+    /** @param answered runs under the session's lock, before the watch looks again */
+    private void awaitChange(OpenWatch watch, Duration timeout, Runnable answered) {
+        long began = nanos.getAsLong();
+        replica.awaitFirstChange(
+                Keyspace.KV, watch.cursor.watch().range(), watch.cursor.next() - 1, timeout, change -> {
+                    boolean ended = !change.found() && nanos.getAsLong() - began < timeout.toNanos() / 2;
+                    BooleanSupplier update = () -> {
+                        answered.run();
+                        watch.cursor.skip(change.unchangedUpTo());
+                        watch.rests = false;
+                        return byId.get(watch.id) == watch;
+                    };
+                    // The replica's own thread calls, and must not wait for the lock, which is held while history is
+                    // read.
+                    Thread.ofVirtual().name("parley-etcd-watch").start(() -> waker.wake(update, ended));
+                });
     }
 
     private boolean isProgressDue() {
         long now = nanos.getAsLong();
-        return progressAsked || byId.values().stream().anyMatch(watch -> watch.isSilent(now));
+        return progressAsked || byId.values().stream().anyMatch(watch -> watch.isSilent(now, progressInterval));
     }
 
     /** A watch that rests since an older state may not know yet of a change. @return whether there is such a watch */
@@ -277,7 +318,7 @@ final class OpenWatches {
         }
         long now = nanos.getAsLong();
         for (OpenWatch watch : byId.values()) {
-            if (watch.isSilent(now)) {
+            if (watch.isSilent(now, progressInterval)) {
                 watch.sentNanos = now;
                 into.add(messages.progress(watch.id, revision));
             }
@@ -288,8 +329,8 @@ final class OpenWatches {
         Step.Changed changed = watch.found.orElseThrow();
         watch.found = Optional.empty();
         watch.sentNanos = nanos.getAsLong();
-        SharedEvents.Made made = shared.of(view, watch.cursor.watch(), changed, watch.request.getPrevKv(), heap);
+        SharedEvents.Made made = shared.of(view, watch.cursor.watch(), changed, watch.wantsPrevious, heap);
         gatheredBytes += made.takenBytes();
-        return messages.events(watch.id, changed.revision(), made.events(), watch.request.getFragment());
+        return messages.events(watch.id, changed.revision(), made.events(), watch.wantsFragments);
     }
 }

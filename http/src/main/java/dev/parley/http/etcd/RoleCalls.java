@@ -17,6 +17,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Limits;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
@@ -175,6 +176,9 @@ final class RoleCalls {
         }
         if (asked.getPermType() != AuthPermission.Type.READ) {
             permissions.add(new Permission(Verb.WRITE, AccessKind.KEY, range));
+        }
+        if (permissions.size() > Limits.PERMISSIONS_PER_ROLE_MAX) {
+            throw AuthEntries.refused("a role can have at most " + Limits.PERMISSIONS_PER_ROLE_MAX + " permissions");
         }
         return entries.submit(with(role, permissions), scope);
     }

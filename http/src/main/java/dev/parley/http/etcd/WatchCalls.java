@@ -11,7 +11,8 @@ record WatchCalls(StateAccess store, Headers headers, EtcdNode node, SharedEvent
                 headers,
                 exchange,
                 node.environment().nanos(),
-                shared)) {
+                shared,
+                node.options().progressInterval())) {
             Optional<WatchRequest> request = exchange.next(WatchRequest.getDefaultInstance());
             store.makeFirstRevision(exchange.scope()); // behind which a watch can begin
             while (request.isPresent()) {

@@ -7,10 +7,12 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +40,13 @@ final class WatchSession implements AutoCloseable {
     private boolean sending;
     private boolean closed;
 
-    WatchSession(Replica replica, Headers headers, EtcdExchange exchange, LongSupplier nanos, SharedEvents shared) {
+    WatchSession(
+            Replica replica,
+            Headers headers,
+            EtcdExchange exchange,
+            LongSupplier nanos,
+            SharedEvents shared,
+            Duration progressInterval) {
         this.exchange = exchange;
         this.watches = new OpenWatches(
                 exchange.scope().caller(),
@@ -47,6 +55,7 @@ final class WatchSession implements AutoCloseable {
                 nanos,
                 shared,
                 exchange.scope().heap(),
+                progressInterval,
                 this::wake);
     }
 
@@ -139,14 +148,14 @@ final class WatchSession implements AutoCloseable {
         return watches.nextEvents();
     }
 
-    private void wake(OpenWatch watch, Replica.Change change, boolean ended) {
+    private void wake(BooleanSupplier update, boolean ended) {
         if (ended) {
             end(EtcdFailure.stopped());
             return;
         }
         lock.lock();
         try {
-            if (watches.wake(watch, change)) {
+            if (update.getAsBoolean()) {
                 sendWhatIsThere();
             }
         } finally {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection of a client, which belongs to the first user who proves themselves on it. */
 final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.Stranger {
-    private final SchemeInAuthority scheme = new SchemeInAuthority();
+    private final AuthorityMask authority = new AuthorityMask();
     private final Strangers strangers;
     private final ManagedSelector selector;
     private final String address;
@@ -150,7 +150,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
             return 0;
         }
         int filled = super.fill(buffer);
-        scheme.replace(buffer, filled);
+        authority.apply(buffer, filled);
         return filled;
     }
 

@@ -22,6 +22,7 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
         super(config, protocol);
         setMaxConcurrentStreams(STREAMS_MAX);
         setRateControlFactory(new WindowRateControl.Factory(EVENTS_PER_SECOND_MAX));
+        setFlowControlStrategyFactory(SendWindows::new);
         setStreamIdleTimeout(-1); // with 0 that of the connection holds
     }
 

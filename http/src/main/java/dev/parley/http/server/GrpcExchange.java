@@ -6,6 +6,7 @@ import dev.parley.http.etcd.CallScope;
 import dev.parley.http.etcd.EtcdExchange;
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.etcd.EtcdNode;
+import dev.parley.http.etcd.UnaryReply;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.WaitTime;
 import java.util.Optional;
@@ -84,8 +85,8 @@ final class GrpcExchange implements EtcdExchange {
         }
     }
 
-    /** As {@link GrpcWriter#finish(Message, Callback)}. */
-    void finish(Message answer, Callback callback) {
+    /** As {@link GrpcWriter#finish(UnaryReply, Callback)}. */
+    void finish(UnaryReply answer, Callback callback) {
         writer.finish(answer, callback);
     }
 

@@ -29,21 +29,21 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves gRPC, which is what a client wants that begins with HTTP/2. Stands behind {@link ApiHandler}, which leaves these requests to it because
  * it writes and reads in ways that only HTTP/1.1 allows.
+ *
+ * <p>The authority of a call is not checked, see {@link AuthorityMask}. DNS rebinding needs a browser, and browsers get HTTP/1.1 here.
  */
 final class GrpcHandler extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcHandler.class);
 
     private final AccessControl access;
     private final EtcdApi api;
-    private final HostNames hosts;
     private final HeapShare heap;
     private final Meters meters;
 
-    GrpcHandler(AccessControl access, EtcdApi api, HostNames hosts, HeapShare heap, Meters meters) {
+    GrpcHandler(AccessControl access, EtcdApi api, HeapShare heap, Meters meters) {
         super(InvocationType.NON_BLOCKING);
         this.access = access;
         this.api = api;
-        this.hosts = hosts;
         this.heap = heap;
         this.meters = meters;
     }
@@ -84,7 +84,6 @@ final class GrpcHandler extends Handler.Abstract {
         });
         Callback end = Callback.from(callback, part::close);
         try {
-            hosts.check(authorityOf(request));
             EtcdCall known =
                     call.orElseThrow(() -> EtcdFailure.of(Code.UNIMPLEMENTED, "unknown method " + rpcOf(request)));
             Optional<ClientEndPoint> client = ClientEndPoint.of(request);
@@ -113,12 +112,6 @@ final class GrpcHandler extends Handler.Abstract {
                     .log("A request failed because of a bug.");
             exchange.finish(EtcdFailure.of(Code.INTERNAL, "the fault is in the node's log"), end);
         }
-    }
-
-    private static String authorityOf(Request request) {
-        return Optional.ofNullable(request.getHttpURI().getAuthority())
-                .map(SchemeInAuthority::original)
-                .orElse("");
     }
 
     /** Clients of etcd have sent it by either name. */

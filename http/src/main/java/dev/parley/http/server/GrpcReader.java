@@ -1,7 +1,5 @@
 package dev.parley.http.server;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.parley.http.etcd.EtcdExchange;
 import dev.parley.http.etcd.EtcdFailure;
@@ -43,7 +41,7 @@ final class GrpcReader {
     private boolean isLasting;
     private boolean isAtEnd;
     private boolean isWithinMessage;
-    private int held;
+    private long held;
 
     /**
      * @param needsLeader whether reading fails while there is no quorum
@@ -63,7 +61,6 @@ final class GrpcReader {
     }
 
     /** As {@link EtcdExchange#next}. */
-    @SuppressWarnings("unchecked") // the parser belongs to this very type
     <M extends Message> Optional<M> next(M type) {
         heap.release(held);
         held = 0;
@@ -71,13 +68,16 @@ final class GrpcReader {
         requireLeader();
         byte[] head = new byte[GrpcWriter.HEAD_BYTES];
         if (!fill(head, 0)) {
+            if (isWithinMessage) {
+                throw truncated();
+            }
             if (isLasting) {
                 awaitEnd();
             }
             return Optional.empty();
         }
         if (head[0] != 0) {
-            throw EtcdFailure.of(Code.UNIMPLEMENTED, "grpc: compressed messages are not taken");
+            throw refusedFlag(head[0]);
         }
         int size = ByteBuffer.wrap(head, 1, 4).getInt();
         int sizeMax = Math.min(MESSAGE_BYTES_MAX, node.limits().requestBytes());
@@ -87,18 +87,21 @@ final class GrpcReader {
                     "grpc: received message larger than max (" + Integer.toUnsignedLong(size) + " vs. " + sizeMax
                             + ")");
         }
+        byte[] message = message(size);
         try {
-            CodedInputStream in = CodedInputStream.newInstance(message(size));
-            in.enableAliasing(true); // a large value is not copied
-            return Optional.of((M) type.getParserForType().parseFrom(in));
-        } catch (InvalidProtocolBufferException malformed) {
+            if (size > HeapShare.UNCOUNTED_BYTES) {
+                long overhead = GrpcMessages.overheadBytes(message, type.getDescriptorForType());
+                heap.require(overhead);
+                held += overhead;
+            }
+            return Optional.of(GrpcMessages.parse(message, type));
+        } catch (IOException malformed) {
             throw EtcdFailure.of(Code.INTERNAL, "grpc: failed to unmarshal the received message");
         }
     }
 
     /** The buffer grows with what arrives, not with what is announced. */
     private byte[] message(int size) {
-        isWithinMessage = true;
         byte[] message = new byte[Math.min(size, HeapShare.UNCOUNTED_BYTES)];
         int filled = 0;
         while (fill(message, filled)) {
@@ -112,7 +115,18 @@ final class GrpcReader {
             held += more;
             message = Arrays.copyOf(message, next);
         }
-        throw new ClientGone(new IOException("the message was cut"));
+        throw truncated();
+    }
+
+    private static EtcdFailure truncated() {
+        return EtcdFailure.of(Code.INTERNAL, "grpc: the stream ended in the middle of a message");
+    }
+
+    private EtcdFailure refusedFlag(byte flag) {
+        String encoding = request.getHeaders().get("grpc-encoding");
+        return flag == 1 && encoding != null && !encoding.equals("identity")
+                ? EtcdFailure.of(Code.UNIMPLEMENTED, "grpc: compressed messages are not supported")
+                : EtcdFailure.of(Code.INTERNAL, "grpc: the compressed flag is set, but no encoding is named");
     }
 
     /** Fills the array from here on. @return false when the client has sent everything before */
@@ -123,6 +137,7 @@ final class GrpcReader {
             if (next.isEmpty()) {
                 return false;
             }
+            isWithinMessage = true;
             Content.Chunk source = next.get();
             int part = Math.min(bytes.length - filled, source.remaining());
             source.getByteBuffer().get(bytes, filled, part);

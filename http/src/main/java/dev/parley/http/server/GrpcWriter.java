@@ -3,8 +3,11 @@ package dev.parley.http.server;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
 import dev.parley.http.etcd.EtcdFailure;
+import dev.parley.http.etcd.StreamedReply;
+import dev.parley.http.etcd.UnaryReply;
 import dev.parley.http.message.Request.ClientGone;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,11 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.http2.HTTP2Session;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -25,8 +31,8 @@ import org.eclipse.jetty.util.Callback;
 /**
  * Sends the messages of one call, and in trailers how it ended. Any thread; messages are sent one at a time.
  *
- * <p>A message and the trailers never share a write. Jetty would queue both at once, and because flow control holds back only DATA frames,
- * the trailers would overtake a message that has to wait for the client's window.
+ * <p>A message shares a write with the trailers only when {@link SendWindows} has reserved room for it. Flow control holds back only DATA
+ * frames, so the trailers would overtake a message that has to wait for the client's window.
  */
 final class GrpcWriter {
     private static final String STATUS = "grpc-status";
@@ -45,8 +51,16 @@ final class GrpcWriter {
     /** What {@code Retry-After} is to other clients, in milliseconds; see gRPC's proposal A6. */
     private static final HttpField RETRY_AFTER = new HttpField("grpc-retry-pushback-ms", "1000");
 
+    /** Lets a client tell a refused compression from an unknown method. */
+    private static final HttpField ACCEPTED_ENCODINGS = new HttpField("grpc-accept-encoding", "identity");
+
+    private static final HttpField SUCCESS = new HttpField(STATUS, "0");
+
     private final Request request;
     private final Response response;
+    private final SendWindows windows;
+    private final IntSupplier connectionWindow;
+    private final int stream;
     private final LongSupplier nanos;
     private final IntConsumer answered;
     private final Runnable lost;
@@ -61,6 +75,11 @@ final class GrpcWriter {
     GrpcWriter(Request request, Response response, LongSupplier nanos, IntConsumer answered, Runnable lost) {
         this.request = request;
         this.response = response;
+        var connection = (HTTP2Connection) request.getConnectionMetaData().getConnection();
+        HTTP2Session session = connection.getSession();
+        this.windows = (SendWindows) session.getFlowControlStrategy();
+        this.connectionWindow = session::getSendWindow;
+        this.stream = Integer.parseInt(request.getId());
         this.nanos = nanos;
         this.answered = answered;
         this.lost = lost;
@@ -72,25 +91,39 @@ final class GrpcWriter {
         ByteBuffer framed = framed(message);
         writing.lock();
         try {
-            tellOnce(HttpStatus.OK_200);
-            response.setTrailersSupplier(() -> trailers);
-            while (framed.hasRemaining()) {
-                ByteBuffer piece = framed.slice(framed.position(), Math.min(PIECE_BYTES, framed.remaining()));
-                framed.position(framed.position() + piece.remaining());
-                write(piece);
-            }
+            begin();
+            writeInPieces(framed);
         } finally {
             writing.unlock();
         }
     }
 
+    private void begin() {
+        tellOnce(HttpStatus.OK_200);
+        response.setTrailersSupplier(() -> trailers);
+    }
+
+    private void writeInPieces(ByteBuffer bytes) {
+        while (bytes.hasRemaining()) {
+            int size = Math.min(PIECE_BYTES, bytes.remaining());
+            ByteBuffer piece = bytes.slice(bytes.position(), size);
+            bytes.position(bytes.position() + size);
+            Callback.Completable written = new Callback.Completable();
+            windows.write(size, connectionWindow, () -> start(piece, false, written));
+            await(written);
+        }
+    }
+
+    private void start(ByteBuffer bytes, boolean isLast, Callback written) {
+        int size = bytes.remaining();
+        response.write(isLast, bytes, Callback.from(() -> windows.written(stream, size), written));
+    }
+
     /**
-     * Waits until the client has taken it. A client that takes nothing loses the stream, or the connection if that takes nothing at all:
-     * they hold memory that other calls need.
+     * Waits until the client has taken a write. A client that takes nothing loses the stream, or the connection if that takes nothing at
+     * all: they hold memory that other calls need.
      */
-    private void write(ByteBuffer piece) {
-        Callback.Completable written = new Callback.Completable();
-        response.write(false, piece, written);
+    private void await(Callback.Completable written) {
         if (!isDoneInTime(written)) {
             var late = new TimeoutException("the client took nothing for 60s");
             lost.run();
@@ -153,15 +186,65 @@ final class GrpcWriter {
      * Sends the only answer, and then the trailers. The answer is not refused for want of memory, because the call is done: a read has
      * taken its room before, and other answers are small.
      */
-    void finish(Message answer, Callback callback) {
-        write(answer);
+    void finish(UnaryReply reply, Callback callback) {
+        try (reply) {
+            switch (reply) {
+                case UnaryReply.Whole(Message message) -> {
+                    if (writeOnlyMessage(framed(message))) {
+                        callback.succeeded();
+                        return;
+                    }
+                }
+                case StreamedReply streamed -> writeStreamed(streamed);
+            }
+        }
         finish(callback);
+    }
+
+    /** @return whether the trailers were sent, too */
+    private boolean writeOnlyMessage(ByteBuffer framed) {
+        begin();
+        if (!windows.reserve(stream, framed.remaining(), connectionWindow)) {
+            writeInPieces(framed);
+            return false;
+        }
+        trailers.put(SUCCESS);
+        Callback.Completable written = new Callback.Completable();
+        start(framed, true, written);
+        await(written);
+        return true;
+    }
+
+    private void writeStreamed(StreamedReply reply) {
+        if (reply.size() > Integer.MAX_VALUE) { // no client can parse it
+            throw EtcdFailure.of(
+                    EtcdFailure.Code.RESOURCE_EXHAUSTED,
+                    "grpc: trying to send message larger than max (" + reply.size() + " vs. " + Integer.MAX_VALUE
+                            + ")");
+        }
+        begin();
+        writeInPieces(ByteBuffer.allocate(HEAD_BYTES).putInt(1, (int) reply.size()));
+        try {
+            reply.writeProtobuf(new OutputStream() {
+                @Override
+                public void write(int single) {
+                    write(new byte[] {(byte) single}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int offset, int length) {
+                    writeInPieces(ByteBuffer.wrap(bytes, offset, length));
+                }
+            });
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
     /** Ends a stream that has sent everything. */
     void finish(Callback callback) {
         tellOnce(HttpStatus.OK_200);
-        finish(callback, new HttpField(STATUS, "0"));
+        finish(callback, SUCCESS);
     }
 
     void finish(EtcdFailure failure, Callback callback) {
@@ -170,6 +253,8 @@ final class GrpcWriter {
         HttpField message = new HttpField("grpc-message", percentEncoded(failure.text()));
         if (failure.isPassing()) {
             finish(callback, status, message, RETRY_AFTER);
+        } else if (failure.code() == EtcdFailure.Code.UNIMPLEMENTED) {
+            finish(callback, status, message, ACCEPTED_ENCODINGS);
         } else {
             finish(callback, status, message);
         }

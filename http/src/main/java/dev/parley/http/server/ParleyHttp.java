@@ -120,7 +120,7 @@ public final class ParleyHttp implements AutoCloseable {
         ApiHandler handler = new ApiHandler(
                 new DirectRouter(protocols.routes()), api, writer, ids, config.limits(), heap, environment.nanos());
         ServerErrors errors = new ServerErrors(problems, writer, ids);
-        GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), hosts, heap, meters);
+        GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), heap, meters);
         List<Handler> handlers = new ArrayList<>();
         config.tls()
                 .filter(tls -> config.admission().requiresCertificates())

@@ -46,7 +46,8 @@ record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd) {
                 watches,
                 node.checkpoints().scratch(),
                 config.limits(),
-                access));
+                access,
+                config.etcd()));
     }
 
     /** The credentials of a request, in the syntax of the {@code Authorization} header. */

@@ -22,10 +22,17 @@ final class TlsConnections extends SslConnectionFactory {
             @Override
             protected SslEndPoint newSslEndPoint() {
                 return new SslEndPoint() {
+                    private final AuthorityMask authority = new AuthorityMask();
+
                     /** What was received before, and is not decrypted yet, is found when Jetty begins to wait for input. */
                     @Override
                     public int fill(ByteBuffer buffer) throws IOException {
-                        return client instanceof ClientEndPoint socket && socket.skipsRead() ? 0 : super.fill(buffer);
+                        if (client instanceof ClientEndPoint socket && socket.skipsRead()) {
+                            return 0;
+                        }
+                        int filled = super.fill(buffer);
+                        authority.apply(buffer, filled);
+                        return filled;
                     }
                 };
             }

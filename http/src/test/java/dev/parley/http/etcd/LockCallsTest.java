@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.Environment;
-import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.etcd.message.CompactionRequest;
 import dev.parley.http.etcd.message.LeaderRequest;
 import dev.parley.http.etcd.message.LeaderResponse;
@@ -23,21 +20,17 @@ import dev.parley.http.etcd.message.RangeRequest;
 import dev.parley.http.etcd.message.RangeResponse;
 import dev.parley.http.etcd.message.UnlockRequest;
 import dev.parley.http.message.HeapShare;
-import dev.parley.http.message.RequestLimits;
-import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -62,16 +55,7 @@ class LockCallsTest {
 
     private final SingleNode node = SingleNode.start();
     private final Link link = new Link();
-    private final EtcdApi api = new EtcdApi(new EtcdNode(
-            "n1",
-            "test",
-            link,
-            new TestFacts(),
-            new Environment(System::nanoTime, System::currentTimeMillis, () -> "r", new SplittableRandom(7)),
-            new WatcherRegistry(() -> false),
-            Path.of(System.getProperty("java.io.tmpdir")),
-            RequestLimits.AGREED,
-            TestServer.openAccess()));
+    private final EtcdApi api = new EtcdApi(TestEtcdNodes.of(link));
     private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
 
     /** The node's replica, whose commands can be refused or delayed, and whose state can stand still. */
@@ -151,7 +135,7 @@ class LockCallsTest {
 
     private Message ask(String rpc, Message request, CallScope scope) {
         if (api.byRpc(rpc).orElseThrow().serving() instanceof EtcdCall.Serving.Single single) {
-            return single.answer().apply(request, scope);
+            return ((UnaryReply.Whole) single.answer().apply(request, scope)).message();
         }
         throw new IllegalArgumentException(rpc);
     }

@@ -7,17 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.Environment;
-import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchRequest;
 import dev.parley.http.etcd.message.WatchResponse;
 import dev.parley.http.message.HeapShare;
-import dev.parley.http.message.RequestLimits;
-import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.Command.Precondition;
@@ -29,13 +24,8 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -57,8 +47,13 @@ class WatchSessionTest {
     private final ReentrantLock views = new ReentrantLock();
     private final BlockingQueue<WatchResponse> sent = new LinkedBlockingQueue<>();
     private final Semaphore taken = new Semaphore(0);
-    private final WatchSession session =
-            new WatchSession(new Told(), new Headers(node()), new Client(), System::nanoTime, new SharedEvents());
+    private final WatchSession session = new WatchSession(
+            new Told(),
+            new Headers(node()),
+            new Client(),
+            System::nanoTime,
+            new SharedEvents(),
+            EtcdOptions.DEFAULT.progressInterval());
 
     @AfterEach
     void stop() {
@@ -68,16 +63,7 @@ class WatchSessionTest {
     }
 
     private EtcdNode node() {
-        return new EtcdNode(
-                "n1",
-                "test",
-                node.replica(),
-                new TestFacts(),
-                new Environment(System::nanoTime, System::currentTimeMillis, () -> "r", new SplittableRandom(7)),
-                new WatcherRegistry(() -> false),
-                Path.of(""),
-                RequestLimits.AGREED,
-                TestServer.openAccess());
+        return TestEtcdNodes.of(node.replica());
     }
 
     /** Leaves it to the test to tell of changes, and to hold up who reads. */
@@ -225,12 +211,13 @@ class WatchSessionTest {
         long newest = put("c", 1);
         submit(new Command.Compact(newest));
         taken.release(1_000);
-        Set<Long> ended = new HashSet<>();
-        for (WatchResponse end : List.of(next(), next())) {
-            assertEquals(newest, end.getCompactRevision(), end::toString);
-            ended.add(end.getWatchId());
-        }
-        assertEquals(Set.of(0L, 1L), ended);
+        WatchResponse end = next();
+        assertEquals(newest, end.getCompactRevision(), end::toString);
+        assertEquals(1, end.getWatchId());
+
+        long later = put("a", 1); // the other watch had sent everything, so it goes on
+        resting.take().accept(new Replica.Change(true, later - 1));
+        assertEquals(later, next().getEvents(0).getKv().getModRevision());
     }
 
     @Test

@@ -181,7 +181,6 @@ class EtcdClientsTest {
         jetty.setHandler(new GrpcHandler(
                 access,
                 Protocols.etcd(config, node, watches, access),
-                new HostNames(List.of(), node.replica(), HostsFile.ofThisMachine(), () -> true),
                 new HeapShare(1 << 20),
                 new Meters(node.replica(), node.facts(), node.board(), watches)));
         jetty.start();

@@ -139,7 +139,7 @@ public final class GrpcClient implements AutoCloseable {
         return update.toByteArray();
     }
 
-    private static void frame(ByteArrayOutputStream to, int type, int flags, int stream, byte[] payload) {
+    static void frame(ByteArrayOutputStream to, int type, int flags, int stream, byte[] payload) {
         ByteBuffer head = ByteBuffer.allocate(9).putInt(payload.length << 8 | type);
         to.writeBytes(head.put((byte) flags).putInt(stream).array());
         to.writeBytes(payload);
@@ -157,6 +157,7 @@ public final class GrpcClient implements AutoCloseable {
         private final CompletableFuture<Integer> reset = new CompletableFuture<>();
         private volatile boolean isStopped;
         private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
+        private int awaitedBytes;
         private Stream stream;
 
         /** Sends a message in frames of at most so many bytes. */
@@ -174,6 +175,12 @@ public final class GrpcClient implements AutoCloseable {
 
         public Call send(Message message) throws Exception {
             return send(message, Integer.MAX_VALUE);
+        }
+
+        /** Sends bytes that need not be a message. */
+        Call sendRaw(byte[] bytes) throws Exception {
+            write(ByteBuffer.wrap(bytes), false);
+            return this;
         }
 
         /** Says that there are no more messages. */
@@ -275,12 +282,16 @@ public final class GrpcClient implements AutoCloseable {
         }
 
         private void takeMessages() {
+            if (unread.size() < awaitedBytes) {
+                return;
+            }
             ByteBuffer all = ByteBuffer.wrap(unread.toByteArray());
             while (all.remaining() >= 5 && all.remaining() >= 5 + all.getInt(all.position() + 1)) {
                 byte[] message = new byte[all.getInt(all.position() + 1)];
                 all.position(all.position() + 5).get(message);
                 messages.add(message);
             }
+            awaitedBytes = all.remaining() >= 5 ? 5 + all.getInt(all.position() + 1) : 0;
             unread.reset();
             unread.write(all.array(), all.position(), all.remaining());
         }

@@ -198,7 +198,7 @@ class GrpcHandlerTest {
     /** It allows the server to send everything, and does not read. */
     @Test
     void aConnectionThatTakesNothingIsClosed() throws Exception {
-        restart(TestServer.startWithHeap(24 << 20, () -> 60 * System.nanoTime()));
+        restart(TestServer.startWithHeap(10 << 20, () -> 60 * System.nanoTime()));
         for (int i = 0; i < 10; i++) {
             server.put("/v1/kv/large" + i, "x".repeat(900_000));
         }

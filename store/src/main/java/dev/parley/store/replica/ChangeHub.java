@@ -72,10 +72,10 @@ final class ChangeHub {
         }
     }
 
-    /** A revision that is no longer remembered may have met the interest, so that counts as a change. */
+    /** A revision that is no longer remembered counts as a change, unless an older interest in the same range proves that it was none. */
     private boolean isKnownToBeMet(Interest interest) {
         if (interest.since() < forgottenUpTo) {
-            return true;
+            return !isAwaitedAlready(interest);
         }
         for (Iterator<RevisionRecord> newest = recent.descendingIterator(); newest.hasNext(); ) {
             RevisionRecord record = newest.next();
@@ -87,6 +87,14 @@ final class ChangeHub {
             }
         }
         return false;
+    }
+
+    private boolean isAwaitedAlready(Interest interest) {
+        List<Interest> waiting = interest.isOfOneKey() ? byKey.getOrDefault(placeOf(interest), List.of()) : byRange;
+        return waiting.stream()
+                .anyMatch(other -> other.since() <= interest.since()
+                        && other.keyspace() == interest.keyspace()
+                        && other.range().equals(interest.range()));
     }
 
     private static Place placeOf(Interest interest) {

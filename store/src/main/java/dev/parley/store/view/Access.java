@@ -137,6 +137,9 @@ public final class Access {
     }
 
     public static Optional<Entry> find(MapView view, Family family, String name, long revision) {
+        if (Bytes.utf8(family.text + "/" + name).size() > Key.SIZE_BYTES_MAX) {
+            return Optional.empty(); // clients may ask for any name
+        }
         return view.liveAt(Keyspace.ACCESS, family.keyOf(name), revision).map(live -> family.decode.apply(name, live));
     }
 

@@ -59,6 +59,23 @@ final class ChangeHubTest {
     }
 
     @Test
+    void aWaitingInterestProvesThatForgottenRevisionsLeftItsRangeUnchanged() {
+        change(Keyspace.KV, "a/1");
+        await("waiting", Keyspace.KV, prefix("a/"), 1);
+        for (int i = 0; i < 2 * ChangeHub.REVISIONS_REMEMBERED_MAX; i++) {
+            change(Keyspace.KV, "b");
+        }
+        await("older", Keyspace.KV, prefix("a/"), 0);
+        await("wider", Keyspace.KV, prefix("a"), 1);
+        await("leases", Keyspace.LEASE, prefix("a/"), 1);
+        await("same", Keyspace.KV, prefix("a/"), 1);
+        hub.expire(1_000);
+
+        assertEquals(List.of("older CHANGED", "wider CHANGED", "leases CHANGED", "waiting OVER", "same OVER"), told);
+        assertEquals(revision, unchanged.getLast());
+    }
+
+    @Test
     void whoIsToldAlsoLearnsHowFarNothingChanged() {
         await("key", Keyspace.KV, key("a"), 0);
         change(Keyspace.KV, "b");

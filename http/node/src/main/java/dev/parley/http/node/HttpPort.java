@@ -40,6 +40,7 @@ record HttpPort(NodeConfig config, String version) {
                 .withLimits(config.limits())
                 .withHookHosts(config.http().allowedHookHosts())
                 .withEtcdPort(config.http().etcdPort())
+                .withEtcd(config.http().etcd())
                 .withHosts(hosts())
                 .withTls(cluster.tls())
                 .withSealingKeys(config.sealingKeys())

@@ -49,6 +49,9 @@ class EtcdCasesTest {
             // What a client does wrong is never an error of the server.
             "bad-input",
             List.of(15, 16),
+            // Current releases of etcd refuse a watch from a negative revision at once.
+            "watch-errors",
+            List.of(12),
             // The paths of 3.2 are still asked for by python3-etcd3gw.
             "paths",
             List.of(5));

@@ -2,6 +2,7 @@ package dev.parley.http.api.resource;
 
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.tls.NodeTls;
+import dev.parley.http.etcd.EtcdOptions;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.RequestLimits;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param hookHosts that hooks may be sent to, see {@link dev.parley.coordination.hook.HookTarget#isAmong}
  * @param heapBytes that large bodies and answers may take together, see {@link HeapShare}
  * @param etcdPort another port to listen on
+ * @param etcd the settings of the etcd API
  * @param hosts the names that clients may use for this node
  * @param tls empty: every port takes plain text only
  * @param admission what the operator demands of clients, or spares them
@@ -39,6 +41,7 @@ public record HttpConfig(
         List<String> hookHosts,
         long heapBytes,
         Optional<Integer> etcdPort,
+        EtcdOptions etcd,
         Hosts hosts,
         Optional<NodeTls> tls,
         Admission admission,
@@ -86,6 +89,7 @@ public record HttpConfig(
                 List.of(),
                 HeapShare.bytesOfThisHeap(),
                 Optional.empty(),
+                EtcdOptions.DEFAULT,
                 new Hosts(List.of(), true),
                 Optional.empty(),
                 new Admission(false, false, false),
@@ -93,39 +97,43 @@ public record HttpConfig(
     }
 
     public HttpConfig withLimits(RequestLimits other) {
-        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, admission, sealingKeys);
+        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withSilenceMax(Duration other) {
-        return with(limits, other, hookHosts, heapBytes, etcdPort, hosts, tls, admission, sealingKeys);
+        return with(limits, other, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withHookHosts(List<String> other) {
-        return with(limits, silenceMax, other, heapBytes, etcdPort, hosts, tls, admission, sealingKeys);
+        return with(limits, silenceMax, other, heapBytes, etcdPort, etcd, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withHeapBytes(long other) {
-        return with(limits, silenceMax, hookHosts, other, etcdPort, hosts, tls, admission, sealingKeys);
+        return with(limits, silenceMax, hookHosts, other, etcdPort, etcd, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withEtcdPort(Optional<Integer> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, other, hosts, tls, admission, sealingKeys);
+        return with(limits, silenceMax, hookHosts, heapBytes, other, etcd, hosts, tls, admission, sealingKeys);
+    }
+
+    public HttpConfig withEtcd(EtcdOptions other) {
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, hosts, tls, admission, sealingKeys);
     }
 
     public HttpConfig withHosts(Hosts other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, tls, admission, sealingKeys);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, other, tls, admission, sealingKeys);
     }
 
     public HttpConfig withTls(Optional<NodeTls> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, other, admission, sealingKeys);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, other, admission, sealingKeys);
     }
 
     public HttpConfig withAdmission(Admission other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, other, sealingKeys);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, other, sealingKeys);
     }
 
     public HttpConfig withSealingKeys(SealingKeys other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, hosts, tls, admission, other);
+        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, admission, other);
     }
 
     private HttpConfig with(
@@ -134,6 +142,7 @@ public record HttpConfig(
             List<String> newHookHosts,
             long newBytes,
             Optional<Integer> newPort,
+            EtcdOptions newEtcd,
             Hosts newHosts,
             Optional<NodeTls> newTls,
             Admission newAdmission,
@@ -150,6 +159,7 @@ public record HttpConfig(
                 newHookHosts,
                 newBytes,
                 newPort,
+                newEtcd,
                 newHosts,
                 newTls,
                 newAdmission,

@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import dev.parley.http.etcd.EtcdOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,8 @@ public record HttpSettings(
         Duration stopDelay,
         List<String> corsOrigins,
         List<String> hookHosts,
-        Optional<Integer> etcdPort) {
+        Optional<Integer> etcdPort,
+        EtcdOptions etcd) {
     /** With what requests get to end, a stop still takes less than 10 seconds. */
     static final Duration STOP_DELAY_MAX = Duration.ofSeconds(6);
 
@@ -67,7 +69,8 @@ public record HttpSettings(
                 sources.duration(Setting.HTTP_STOP_DELAY, Duration.ZERO, STOP_DELAY_MAX),
                 sources.list(Setting.CORS_ORIGINS),
                 sources.list(Setting.HOOKS_HOSTS),
-                etcdPort(sources, port));
+                etcdPort(sources, port),
+                etcd(sources));
     }
 
     /** An address that stands for all of them is none that others can use. */
@@ -88,6 +91,15 @@ public record HttpSettings(
     /** An IPv6 address has brackets there. */
     public static String inUrl(String address) {
         return address.contains(":") && !address.startsWith("[") ? "[" + address + "]" : address;
+    }
+
+    private static EtcdOptions etcd(ConfigSources sources) {
+        String version = sources.required(Setting.ETCD_VERSION);
+        if (!version.matches("3\\.[0-9]{1,2}\\.[0-9]{1,3}")) {
+            throw sources.broken(Setting.ETCD_VERSION, "a release of etcd 3, such as " + EtcdOptions.VERSION_DEFAULT);
+        }
+        return new EtcdOptions(
+                version, sources.duration(Setting.ETCD_PROGRESS_INTERVAL, Duration.ofSeconds(1), Duration.ofHours(1)));
     }
 
     private static Optional<Integer> etcdPort(ConfigSources sources, int httpPort) {

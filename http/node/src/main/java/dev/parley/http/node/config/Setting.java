@@ -216,6 +216,16 @@ public enum Setting {
             "",
             "A second port on which the node listens, for clients of etcd that insist on one, such as 2379. They"
                     + " can also use http.port."),
+    ETCD_VERSION(
+            "etcd.version",
+            SettingType.TEXT,
+            "3.5.30",
+            "The etcd release that the node reports to etcd's clients. Change it if a tool insists on another one."),
+    ETCD_PROGRESS_INTERVAL(
+            "etcd.progress-interval",
+            SettingType.DURATION,
+            "10m",
+            "How often an idle etcd watch that asked for progress notifications gets one; 1s to 1h."),
     ZOOKEEPER_CONNECT(
             "zookeeper.connect",
             SettingType.TEXT,
