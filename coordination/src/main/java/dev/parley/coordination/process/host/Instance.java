@@ -35,6 +35,9 @@ final class Instance {
     private final CompletableFuture<Stop> stopped = new CompletableFuture<>();
     private final AtomicReference<Optional<Long>> stopAtNanos = new AtomicReference<>(Optional.empty());
 
+    private volatile Optional<RunningProcess> current = Optional.empty();
+    private volatile boolean killed;
+
     Instance(Assignment assignment, Effects effects, Kind.LogSink output, HostEnvironment around) {
         this.assignment = assignment;
         this.effects = effects;
@@ -63,6 +66,14 @@ final class Instance {
                 before -> before.filter(earlier -> earlier - at <= 0).or(() -> Optional.of(at)));
         LockSupport.unpark(thread);
         return stopped.minimalCompletionStage();
+    }
+
+    /** Kills the process from the calling thread, after a {@link #stop}. On a busy node, the instance's own thread may be late. */
+    void killNow() {
+        current.filter(running -> !running.exit().toCompletableFuture().isDone()).ifPresent(running -> {
+            killed = true;
+            sendKill(running);
+        });
     }
 
     /** How one life of it ended. */
@@ -142,9 +153,10 @@ final class Instance {
 
     /** Without knowing whether something of it runs, it can neither be started again nor given up: only a stop ends this. */
     private void awaitStartAfterAll(CompletableFuture<RunningProcess> starting) {
-        while (!starting.isDone() && !(isStopping() && leftNanos(around.killPatience()) <= 0)) {
-            parkAtMost(isStopping() ? leftNanos(around.killPatience()) : Long.MAX_VALUE);
+        while (!starting.isDone() && !(isStopping() && leftNanos() <= 0)) {
+            parkAtMost(isStopping() ? leftNanos() : Long.MAX_VALUE);
         }
+        RunningTime.await(starting::isDone, around.killPatience(), around.nanos());
     }
 
     private End endLateStart(RunningProcess running) {
@@ -157,11 +169,12 @@ final class Instance {
     private End accompany(RunningProcess running, int restarts) {
         CompletableFuture<InstanceExit> exit = running.exit().toCompletableFuture();
         exit.whenComplete((how, failure) -> LockSupport.unpark(thread));
+        current = Optional.of(running);
         tell(new ProcessHost.Running(restarts));
         while (!exit.isDone() && !isStopping()) {
             parkAtMost(Long.MAX_VALUE);
         }
-        return exit.isDone() ? new End.ByItself(exitOf(exit)) : new End.ByRequest(stop(running, exit));
+        return exit.isDone() && !killed ? new End.ByItself(exitOf(exit)) : new End.ByRequest(stop(running, exit));
     }
 
     private static InstanceExit exitOf(CompletableFuture<InstanceExit> exit) {
@@ -172,13 +185,13 @@ final class Instance {
 
     private Stop stop(RunningProcess running, CompletableFuture<InstanceExit> exit) {
         CompletableFuture<Optional<byte[]>> asked = new CompletableFuture<>();
-        Duration within = Duration.ofNanos(Math.max(0, leftNanos(Duration.ZERO)));
+        Duration within = Duration.ofNanos(Math.max(0, leftNanos()));
         Thread asking = around.aside(assignment.name() + "-stop", asked, () -> running.stop(within));
         asked.whenComplete((state, failure) -> LockSupport.unpark(thread));
-        while (!asked.isDone() && leftNanos(Duration.ZERO) > 0) {
-            parkAtMost(leftNanos(Duration.ZERO)); // read anew each time: another stop may have shortened it
+        while (!asked.isDone() && leftNanos() > 0) {
+            parkAtMost(leftNanos()); // read anew each time: another stop may have shortened it
         }
-        if (!exit.isDone()) {
+        if (!exit.isDone() || killed) {
             asking.interrupt();
             return kill(running);
         }
@@ -202,20 +215,19 @@ final class Instance {
     private Stop kill(RunningProcess running) {
         CompletableFuture<InstanceExit> exit = running.exit().toCompletableFuture();
         exit.whenComplete((how, failure) -> LockSupport.unpark(thread));
+        sendKill(running);
+        if (!RunningTime.await(exit::isDone, around.killPatience(), around.nanos())) {
+            hang("it does not end, not even by force", exit);
+        }
+        return new ProcessHost.Killed();
+    }
+
+    private void sendKill(RunningProcess running) {
         try {
             running.kill();
         } catch (RuntimeException failure) {
             output.line("parley", "it could not be killed: " + Failures.message(failure));
         }
-        long until = around.nanos().getAsLong() + around.killPatience().toNanos();
-        for (long left = around.killPatience().toNanos(); !exit.isDone() && left > 0; ) {
-            parkAtMost(left);
-            left = until - around.nanos().getAsLong();
-        }
-        if (!exit.isDone()) {
-            hang("it does not end, not even by force", exit);
-        }
-        return new ProcessHost.Killed();
     }
 
     /** The last resort is the shell's. Whatever it does, this instance is here as long as something of it runs. */
@@ -251,14 +263,13 @@ final class Instance {
         };
     }
 
-    private boolean isStopping() {
+    boolean isStopping() {
         return stopAtNanos.get().isPresent();
     }
 
-    /** Until the stop that was asked for must have happened, and a grace on top. */
-    private long leftNanos(Duration grace) {
+    /** Until the stop that was asked for must have happened. */
+    private long leftNanos() {
         return stopAtNanos.get().orElseThrow()
-                + grace.toNanos()
                 - around.nanos().getAsLong();
     }
 

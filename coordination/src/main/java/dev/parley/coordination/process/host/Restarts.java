@@ -8,15 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What becomes of an instance that ended: again after a pause, or not any more. The pause doubles from restart to restart
- * within the window of the limit and begins anew when they have left it. It is also short enough for the limit to be
- * reached: something that ends as soon as it is started fails after exactly as many restarts as are allowed. Pure; time is
- * handed in. Immutable.
+ * Decides whether an instance that has exited is restarted, and after which pause. Pure and immutable.
  *
- * @param recentNanos when it was decided to start again, within the window, oldest first
+ * <p>The pause doubles with each restart, and starts over once the instance has run for a while. As long as the restart limit can still
+ * be reached, the pause stays short enough to reach it, so an instance that exits at once fails after exactly the allowed number of
+ * restarts. An instance that crashes too slowly for the limit gets ever longer pauses instead.
+ *
+ * @param recentNanos the times of the restart decisions within the limit's window, oldest first
  * @param total restarts so far
+ * @param streak restarts since the instance last ran for a while
+ * @param startNanos when the latest restart was due; meaningless before the first one
  */
-public record Restarts(RestartPolicy policy, Intensity limit, List<Long> recentNanos, int total) {
+public record Restarts(RestartPolicy policy, Intensity limit, List<Long> recentNanos, int total, int streak, long startNanos) {
+    /** A run of this length, or of the limit's window if that is longer, ends a streak. */
+    static final Duration STABLE_AFTER = Duration.ofSeconds(10);
+
     static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
@@ -27,7 +33,7 @@ public record Restarts(RestartPolicy policy, Intensity limit, List<Long> recentN
     }
 
     public static Restarts none(RestartPolicy policy, Intensity limit) {
-        return new Restarts(policy, limit, List.of(), 0);
+        return new Restarts(policy, limit, List.of(), 0, 0, 0);
     }
 
     /** What is to be done. */
@@ -61,14 +67,16 @@ public record Restarts(RestartPolicy policy, Intensity limit, List<Long> recentN
                             : reason + "; and it had been restarted " + limit.restarts() + " times within "
                                     + limit.within().toMillis() + " ms");
         }
-        Duration pause = pause(within.size());
+        boolean wasStable = nowNanos - startNanos >= Math.max(STABLE_AFTER.toNanos(), limit.within().toNanos());
+        int before = wasStable ? 0 : streak;
+        Duration pause = pause(before, before <= within.size());
         within.add(nowNanos);
-        return new Next.Again(pause, new Restarts(policy, limit, within, total + 1));
+        return new Next.Again(pause, new Restarts(policy, limit, within, total + 1, before + 1, nowNanos + pause.toNanos()));
     }
 
-    private Duration pause(int before) {
+    private Duration pause(int before, boolean limitInReach) {
         long doubled = FIRST_PAUSE.toNanos() << Math.min(before, DOUBLINGS_MAX);
-        long reaching = limit.within().toNanos() / (2L * limit.restarts());
+        long reaching = limitInReach ? limit.within().toNanos() / (2L * limit.restarts()) : Long.MAX_VALUE;
         return Duration.ofNanos(Math.min(Math.min(doubled, reaching), LONGEST_PAUSE.toNanos()));
     }
 }

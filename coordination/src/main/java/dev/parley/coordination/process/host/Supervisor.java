@@ -29,6 +29,9 @@ public final class Supervisor implements ProcessHost {
     /** Of the time that {@link #stopAll} has, what is left for killing. */
     private static final int KILL_SHARE = 4;
 
+    /** A node that runs for this long without finishing a short wait on a virtual thread is stuck, not slow. */
+    private static final Duration VIRTUAL_THREADS_STUCK_AFTER = Duration.ofMinutes(5);
+
     private final Map<String, Instance> instances = new ConcurrentHashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final Outputs outputs;
@@ -111,15 +114,35 @@ public final class Supervisor implements ProcessHost {
 
     @Override
     public List<Held> stopAll(Duration within) {
-        long until = nanos.getAsLong() + within.toNanos();
-        Duration asked = within.minus(within.dividedBy(KILL_SHARE));
+        Duration toKill = within.dividedBy(KILL_SHARE);
+        Duration asked = within.minus(toKill);
         CompletableFuture<?>[] stops = instances.values().stream()
                 .map(instance -> instance.stop(asked).toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
-        CompletableFuture.allOf(stops)
-                .completeOnTimeout(null, Math.max(0, until - nanos.getAsLong()), TimeUnit.NANOSECONDS)
-                .join();
+        CompletableFuture<Void> stopped = CompletableFuture.allOf(stops);
+        stopped.copy().completeOnTimeout(null, asked.toNanos(), TimeUnit.NANOSECONDS).join();
+        if (!stopped.isDone()) {
+            // The kills go out on time, whatever the load. Only the wait for their effect stretches on a busy node.
+            instances.values().stream().filter(Instance::isStopping).forEach(Instance::killNow);
+            awaitExits(stopped, toKill);
+        }
         return held();
+    }
+
+    /**
+     * Waits for as long as instances keep exiting. The time is measured on a virtual thread, because the instances' threads are virtual
+     * too and queue behind the same requests.
+     */
+    private void awaitExits(CompletableFuture<Void> stopped, Duration timeout) {
+        CompletableFuture<Boolean> waited = new CompletableFuture<>();
+        around.aside("exits", waited, () -> {
+            int before;
+            do {
+                before = instances.size();
+            } while (!RunningTime.await(stopped::isDone, timeout, nanos) && instances.size() < before);
+            return true;
+        });
+        RunningTime.await(waited::isDone, VIRTUAL_THREADS_STUCK_AFTER, nanos);
     }
 
     @Override

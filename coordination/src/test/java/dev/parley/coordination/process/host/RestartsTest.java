@@ -111,9 +111,29 @@ class RestartsTest {
                 Next.Again again = assertInstanceOf(Next.Again.class, next);
                 assertTrue(again.pause().compareTo(Restarts.FIRST_PAUSE) <= 0, again::toString);
                 restarts = again.then();
-                now += limit.within().toNanos() + random.nextInt(1_000);
+                now += again.pause().toNanos() + Math.max(limit.within().toNanos(), Restarts.STABLE_AFTER.toNanos());
             }
             assertEquals(50, restarts.total());
+        }
+    }
+
+    @Test
+    void crashesTooSlowForTheLimitGetEverLongerPauses() {
+        for (Intensity limit : List.of(new Intensity(5, Duration.ofSeconds(10)), new Intensity(1, Duration.ofSeconds(1)))) {
+            Restarts restarts = Restarts.none(RestartPolicy.PERMANENT, limit);
+            List<Duration> pauses = new ArrayList<>();
+            long now = 0;
+            for (int life = 0; life < 12; life++) {
+                Next.Again again = assertInstanceOf(Next.Again.class, restarts.ended(CRASH, now));
+                pauses.add(again.pause());
+                restarts = again.then();
+                now += again.pause().plusMillis(2_500).toNanos();
+            }
+
+            assertEquals(pauses.stream().sorted().toList(), pauses);
+            assertEquals(Restarts.LONGEST_PAUSE, pauses.getLast());
+            Next afterAStableRun = restarts.ended(CRASH, now + Duration.ofMinutes(1).toNanos());
+            assertEquals(Restarts.FIRST_PAUSE, assertInstanceOf(Next.Again.class, afterAStableRun).pause());
         }
     }
 

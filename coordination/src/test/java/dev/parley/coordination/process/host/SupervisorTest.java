@@ -1,5 +1,9 @@
 package dev.parley.coordination.process.host;
 
+import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -225,6 +229,36 @@ class SupervisorTest {
         assertEquals(List.of(new Held("zombie", 7)), supervisor.held(), "something of it still runs");
         zombie.exit.complete(new InstanceExit.Finished());
         await().atMost(LONG).until(() -> supervisor.held().isEmpty());
+    }
+
+    @Test
+    void timeInWhichTheNodeDidNotRunDoesNotMakeAProcessHang() {
+        kind.deaf = true;
+        kind.immortal = true;
+        AtomicReference<Optional<ScriptedProcess>> slow = new AtomicReference<>(Optional.empty());
+        AtomicInteger readingsSinceKill = new AtomicInteger();
+        AtomicLong now = new AtomicLong();
+        // The node stands still for a minute between any two readings of its clock. The process needs a few turns to exit.
+        LongSupplier starvedClock = () -> {
+            slow.get()
+                    .filter(process -> process.killed && readingsSinceKill.incrementAndGet() > 10)
+                    .ifPresent(process -> process.exit.complete(new InstanceExit.Failed("killed")));
+            return now.addAndGet(Duration.ofMinutes(1).toNanos());
+        };
+        try (Supervisor starved = new Supervisor(new Supervisor.Parts(
+                TestProcesses.only(kind),
+                (name, token, change) -> {},
+                new OutputConfig(directory.resolve("starved"), 1 << 20, 2),
+                starvedClock,
+                System::currentTimeMillis,
+                Duration.ofSeconds(2),
+                halts::add))) {
+            starved.start(assignment("a", RestartPolicy.TEMPORARY, 0), TestProcesses.NO_EFFECTS);
+            slow.set(Optional.of(kind.next()));
+
+            assertEquals(List.of(), starved.stopAll(Duration.ofSeconds(20)));
+            assertEquals(List.of(), halts);
+        }
     }
 
     @Test
