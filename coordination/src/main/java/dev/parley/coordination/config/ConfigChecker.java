@@ -1,5 +1,6 @@
 package dev.parley.coordination.config;
 
+import dev.parley.store.data.MemoryBudget;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.InputFormat;
@@ -37,6 +38,9 @@ import java.util.function.Function;
  */
 public final class ConfigChecker {
     private static final int COMPILED_MAX = 1_000;
+
+    /** A compiled schema takes about sixteen times the size of its text. */
+    private static final long COMPILED_TEXT_BYTES_MAX = MemoryBudget.COMPILED_SCHEMAS.bytes() / 16;
     private static final int FAULTS_MAX = 100;
 
     /** As the library has it by default, but for the expressions. So {@code nullable} means what it means in OpenAPI. */
@@ -135,10 +139,15 @@ public final class ConfigChecker {
         return check(path, json, value -> faultsBy(schema, value));
     }
 
+    private boolean hasRoomFor(Bytes schema) {
+        long textBytes = compiled.keySet().stream().mapToLong(Bytes::size).sum();
+        return compiled.size() < COMPILED_MAX && textBytes + schema.size() <= COMPILED_TEXT_BYTES_MAX;
+    }
+
     private List<Fault> faultsBy(Bytes schema, Checked value) {
         Key path = value.path();
         try {
-            if (compiled.size() >= COMPILED_MAX) {
+            if (!compiled.containsKey(schema) && !hasRoomFor(schema)) {
                 compiled.clear();
             }
             return compiled

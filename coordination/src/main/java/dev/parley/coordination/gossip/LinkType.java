@@ -1,11 +1,12 @@
 package dev.parley.coordination.gossip;
 
+import dev.parley.store.data.MemoryBudget;
 import java.util.Optional;
 
 /** The two connections to a peer: what steers the cluster never waits behind what clients send through it. */
 public enum LinkType {
-    CONTROL("control", 4_096, 4 << 20),
-    DATA("data", 16_384, 16 << 20);
+    CONTROL("control", 4_096),
+    DATA("data", 16_384);
 
     /** Of one message, on either. */
     public static final int MESSAGE_BYTES_MAX = 2 << 20;
@@ -14,10 +15,10 @@ public enum LinkType {
     private final int messagesMax;
     private final int bytesMax;
 
-    LinkType(String text, int messagesMax, int bytesMax) {
+    LinkType(String text, int messagesMax) {
         this.text = text;
         this.messagesMax = messagesMax;
-        this.bytesMax = bytesMax;
+        this.bytesMax = (int) MemoryBudget.PEER_OUTBOXES.bytes() / 4;
     }
 
     public String text() {

@@ -1,5 +1,6 @@
 package dev.parley.coordination.process;
 
+import dev.parley.store.data.MemoryAccount;
 import dev.parley.coordination.process.ProcessHost.LogLine;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,11 +17,16 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class LineBuffer {
     private static final long NOTHING = Long.MIN_VALUE;
 
+    /** What a line takes besides its text. */
+    private static final int LINE_BYTES = 80;
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition added = lock.newCondition();
     private final Deque<LogLine> lines = new ArrayDeque<>();
     private final int linesMax;
     private final int charsMax;
+    private final MemoryAccount memory;
+    private long accounted;
     private int chars;
     private boolean gaveUp;
     private long taken = NOTHING;
@@ -28,8 +34,10 @@ public final class LineBuffer {
     /**
      * @param linesMax lines that wait at most; 1 or more
      * @param charsMax characters of their texts together, at most; a single line may have more
+     * @param memory shared with other buffers; when it is exhausted, this buffer drops old lines to make room for new ones
      */
-    public LineBuffer(int linesMax, int charsMax) {
+    public LineBuffer(int linesMax, int charsMax, MemoryAccount memory) {
+        this.memory = memory;
         this.linesMax = linesMax;
         this.charsMax = charsMax;
     }
@@ -43,7 +51,7 @@ public final class LineBuffer {
             }
             lines.addLast(line);
             chars += line.text().length();
-            while (lines.size() > 1 && (lines.size() > linesMax || chars > charsMax)) {
+            while (lines.size() > 1 && (lines.size() > linesMax || chars > charsMax || !isAccountedFor())) {
                 chars -= lines.removeFirst().text().length();
                 gaveUp = true;
             }
@@ -51,6 +59,15 @@ public final class LineBuffer {
         } finally {
             lock.unlock();
         }
+    }
+
+    private boolean isAccountedFor() {
+        long missing = 2L * chars + (long) LINE_BYTES * lines.size() - accounted;
+        if (missing > 0 && !memory.take(missing)) {
+            return false;
+        }
+        accounted += Math.max(0, missing);
+        return true;
     }
 
     /** Takes all lines that wait, oldest first. */
@@ -66,6 +83,8 @@ public final class LineBuffer {
                 taken = lines.getLast().number();
             }
             lines.clear();
+            memory.release(accounted);
+            accounted = 0;
             chars = 0;
             gaveUp = false;
             return all;

@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import dev.parley.store.data.MemoryBudget;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.parley.http.etcd.message.Event;
@@ -18,7 +19,7 @@ import java.util.List;
 /** Makes the events of watches. Those who watch the same range get the same events, which are read and made once. Any thread. */
 final class SharedEvents {
     /** What was made last, of which watches that are not far behind want more. */
-    private static final long BYTES_MAX = 4 << 20;
+    private static final long BYTES_MAX = (int) MemoryBudget.SHARED_WATCH_EVENTS.bytes();
 
     private final Cache<Wanted, List<Event>> recent = CacheBuilder.newBuilder()
             .maximumWeight(BYTES_MAX)

@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import dev.parley.http.message.DownloadSlots;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.parley.http.etcd.EtcdFailure.Code;
@@ -17,7 +18,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.concurrent.Semaphore;
+
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -33,7 +34,7 @@ final class SnapshotCalls {
 
     private final EtcdNode node;
     private final StateAccess store;
-    private final Semaphore turn = new Semaphore(1);
+    private final DownloadSlots slots = new DownloadSlots(1);
 
     SnapshotCalls(EtcdNode node, StateAccess store) {
         this.node = node;
@@ -41,9 +42,8 @@ final class SnapshotCalls {
     }
 
     void snapshot(Empty request, EtcdExchange exchange) {
-        if (!turn.tryAcquire()) {
-            throw EtcdFailure.of(Code.RESOURCE_EXHAUSTED, "this node is making another snapshot");
-        }
+        DownloadSlots.Slot slot = slots.tryAcquire(exchange.scope().heap().client())
+                .orElseThrow(() -> EtcdFailure.of(Code.RESOURCE_EXHAUSTED, "this node is making another snapshot"));
         Path scratch = node.scratch();
         try (FileChannel file = ScratchFile.in(scratch)) {
             write(file, scratch, exchange);
@@ -51,7 +51,7 @@ final class SnapshotCalls {
         } catch (IOException failure) {
             throw FullDiskWait.isDiskFull(failure) ? noSpace() : failed(failure);
         } finally {
-            turn.release();
+            slot.close();
         }
     }
 

@@ -1,10 +1,19 @@
 package dev.parley.http.message;
 
+import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.data.MemoryBudget;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits how much of the heap the large bodies and answers of all requests take together. Without it, clients that send large bodies
- * and never end them, or ask for large answers and never read them, could exhaust the memory of the node. Any thread.
+ * Limits how much of the heap the large bodies and responses of all requests take together. Without it, clients that never finish an
+ * upload, or never read a response, could exhaust the node's memory.
+ *
+ * <p>When a request needs memory and the share is used up, requests whose clients have stalled are aborted to make room. The request is
+ * refused only if that does not free enough. Thread-safe.
  */
 public final class HeapShare {
     /** What each request may hold without being counted, in bytes. Most need no more. */
@@ -13,42 +22,75 @@ public final class HeapShare {
     /** A part without a limit, for what is bounded otherwise. */
     public static final Part UNBOUNDED = new HeapShare(Long.MAX_VALUE).part();
 
+    /** A client that makes no progress for this long loses its memory to other requests. */
+    static final Duration STALLED_AFTER = Duration.ofSeconds(3);
+
+    /** What an open request takes even when it is idle, as measured for a watch. */
+    private static final int OPEN_REQUEST_BYTES = 10_000;
+
+    private static final long OPEN_REQUESTS_BYTES_MAX = MemoryBudget.OPEN_REQUESTS.bytes();
+
     private final long bytesMax;
     private final AtomicLong held = new AtomicLong();
+    private final AtomicLong openRequests = new AtomicLong();
+
+    /** The parts that hold memory. */
+    private final Set<Part> holders = ConcurrentHashMap.newKeySet();
 
     /** @param bytesMax that all parts may hold together */
     public HeapShare(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** A quarter of the heap. The rest is for the store, and for the objects that requests are turned into. */
     public static long bytesOfThisHeap() {
-        return Runtime.getRuntime().maxMemory() / 4;
+        return MemoryBudget.REQUESTS.bytes();
     }
 
-    /** What one request holds, until it is closed. Any thread, because a bulk load reads and answers at the same time. */
+    /** What one request holds, until it is closed. Thread-safe, because a bulk load reads and answers at the same time. */
     public final class Part implements AutoCloseable {
+        private final ClientProgress client;
         private final AtomicLong bytes = new AtomicLong();
+        private final AtomicBoolean closed = new AtomicBoolean();
+
+        private Part(ClientProgress client) {
+            this.client = client;
+        }
 
         /** Takes bytes if the limit allows it. @return false when the other parts hold too much */
         public boolean take(long more) {
-            if (held.addAndGet(more) > bytesMax) {
-                held.addAndGet(-more);
+            if (more == 0) {
+                return true;
+            }
+            if (!hasRoom(more)) {
                 return false;
             }
-            bytes.addAndGet(more);
+            if (held.addAndGet(more) > limit()) {
+                held.addAndGet(-more); // another request was faster
+                return false;
+            }
+            count(more);
             return true;
         }
 
-        /** Takes bytes even beyond the limit, for an answer that must be given. */
+        /** Takes bytes even beyond the limit, for an answer that must be given. Stalled clients give way first. */
         public void takeUnchecked(long more) {
-            held.addAndGet(more);
-            bytes.addAndGet(more);
+            if (!take(more)) {
+                held.addAndGet(more);
+                count(more);
+            }
         }
 
-        /** Whether so many bytes could be taken now, so that what would be refused in the end can stop early. */
+        private void count(long more) {
+            if (bytes.getAndAdd(more) == 0) {
+                client.restartClock();
+                holders.add(this);
+            }
+            
+        }
+
+        /** Whether so many bytes could be taken now, so that what would be refused in the end can stop early. Stalled clients give way. */
         public boolean hasRoom(long more) {
-            return held.get() + more <= bytesMax;
+            return isFree(more) || fits(more) && evictStalled(more, this);
         }
 
         /** Whether so many bytes could be taken if the other parts held nothing. */
@@ -56,10 +98,13 @@ public final class HeapShare {
             return all <= bytesMax;
         }
 
-        /** Gives bytes back. Who does so behind {@link #close}, which gave back all, changes nothing. */
+        /** Gives bytes back. Has no effect after {@link #close}, which has given back everything. */
         public void release(long less) {
             long before = bytes.getAndUpdate(now -> Math.max(0, now - less));
             held.addAndGet(-Math.min(before, less));
+            if (before > 0 && before <= less) {
+                holders.remove(this);
+            }
         }
 
         /** Takes bytes. @throws Problem when the other parts hold too much */
@@ -69,14 +114,77 @@ public final class HeapShare {
             }
         }
 
+        /** This part for a buffer that another thread fills, and that may not notice in time that the request is over. */
+        public MemoryAccount account() {
+            return new MemoryAccount() {
+                @Override
+                public boolean take(long more) {
+                    boolean taken = Part.this.take(more);
+                    if (closed.get()) {
+                        releaseAll();
+                        return false;
+                    }
+                    return taken;
+                }
+
+                @Override
+                public void release(long less) {
+                    Part.this.release(less);
+                }
+            };
+        }
+
+        /** The client of this part's request. */
+        public ClientProgress client() {
+            return client;
+        }
+
         @Override
         public void close() {
+            if (closed.compareAndSet(false, true)) {
+                openRequests.decrementAndGet();
+            }
+            releaseAll();
+        }
+
+        private void releaseAll() {
+            holders.remove(this);
             held.addAndGet(-bytes.getAndSet(0));
         }
     }
 
+    /** A part that is never evicted. */
     public Part part() {
-        return new Part();
+        return part(ClientProgress.NEVER_STALLS);
+    }
+
+    public Part part(ClientProgress client) {
+        openRequests.incrementAndGet();
+        return new Part(client);
+    }
+
+    /** Thousands of open requests leave less room for large ones. */
+    private long limit() {
+        long excess = openRequests.get() * OPEN_REQUEST_BYTES - OPEN_REQUESTS_BYTES_MAX;
+        return bytesMax - Math.clamp(excess, 0, bytesMax / 3);
+    }
+
+    private boolean isFree(long bytes) {
+        return held.get() + bytes <= limit();
+    }
+
+    /** Aborts no more requests than necessary, and returns whether the bytes are free afterwards. */
+    private boolean evictStalled(long wanted, Part requester) {
+        for (Part holder : holders) {
+            if (holder != requester && holder.bytes.get() > 0 && holder.client.stalledFor().compareTo(STALLED_AFTER) >= 0) {
+                holder.close();
+                holder.client.disconnect();
+                if (isFree(wanted)) {
+                    return true;
+                }
+            }
+        }
+        return isFree(wanted);
     }
 
     public static Problem full() {

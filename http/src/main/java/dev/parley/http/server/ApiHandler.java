@@ -83,7 +83,7 @@ final class ApiHandler extends Handler.Wrapper {
             return false; // for GrpcHandler
         }
         sent.addIdleTimeoutListener(timeout -> false); // a request may wait for longer than a connection may be idle
-        HeapShare.Part part = heap.part();
+        HeapShare.Part part = heap.part(ClientEndPoint.progressOf(sent));
         JettyClient client = new JettyClient(sent);
         ApiRequest request = requestOf(sent, client, part);
         Callback end = Callback.from(callback, part::close);

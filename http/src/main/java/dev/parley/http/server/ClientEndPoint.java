@@ -1,5 +1,9 @@
 package dev.parley.http.server;
 
+import org.eclipse.jetty.util.BufferUtil;
+import java.util.concurrent.TimeoutException;
+import java.time.Duration;
+import dev.parley.http.message.ClientProgress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -21,8 +25,9 @@ import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /** The connection of a client, which belongs to the first user who proves themselves on it. */
-final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.Stranger {
+final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.Stranger, ClientProgress {
     private final AuthorityMask authority = new AuthorityMask();
+    private final TransferClock clock = new TransferClock();
     private final Strangers strangers;
     private final ManagedSelector selector;
     private final String address;
@@ -54,6 +59,11 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     /** That of a request, also inside TLS; empty when Jetty itself made the request. */
     static Optional<ClientEndPoint> of(Request request) {
         return of(request.getConnectionMetaData().getConnection().getEndPoint());
+    }
+
+    /** The progress of the client of an HTTP/1.1 request. */
+    static ClientProgress progressOf(Request request) {
+        return of(request).map(ClientProgress.class::cast).orElse(ClientProgress.NEVER_STALLS);
     }
 
     /** The end point itself, or the one around it when it is inside TLS. */
@@ -151,7 +161,37 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         }
         int filled = super.fill(buffer);
         authority.apply(buffer, filled);
+        clock.transferred(filled);
         return filled;
+    }
+
+    @Override
+    public boolean flush(ByteBuffer... buffers) throws IOException {
+        long before = BufferUtil.remaining(buffers);
+        boolean flushed = super.flush(buffers);
+        clock.transferred(before - BufferUtil.remaining(buffers));
+        return flushed;
+    }
+
+    /** Whether a write is waiting for the client to read. */
+    boolean isWriteBlocked() {
+        return getWriteFlusher().isPending();
+    }
+
+    /** For HTTP/1.1 only, where Jetty waits for input during a request only if the request's body is being read. */
+    @Override
+    public Duration stalledFor() {
+        return isFillInterested() || isWriteBlocked() ? clock.sinceProgress() : Duration.ZERO;
+    }
+
+    @Override
+    public void restartClock() {
+        clock.restart();
+    }
+
+    @Override
+    public void disconnect() {
+        close(new TimeoutException("the client stalled while other requests needed its memory"));
     }
 
     @Override

@@ -62,7 +62,8 @@ final class GrpcHandler extends Handler.Abstract {
     }
 
     private void serve(Request request, Response response, Callback callback) {
-        HeapShare.Part part = heap.part();
+        GrpcProgress progress = new GrpcProgress(request);
+        HeapShare.Part part = heap.part(progress);
         Optional<EtcdCall> call = api.byRpc(rpcOf(request));
         LongSupplier nanos = api.node().environment().nanos();
         long began = nanos.getAsLong();
@@ -75,7 +76,7 @@ final class GrpcHandler extends Handler.Abstract {
                         Request.getRemoteAddr(request),
                         request.getMethod(),
                         api.node().environment().requestIds().get()));
-        GrpcExchange exchange = new GrpcExchange(request, response, part, api.node(), (status, waited) -> {
+        GrpcExchange exchange = new GrpcExchange(progress.observedRequest(), progress.observed(response), part, api.node(), (status, waited) -> {
             boolean isWritten = trail.answered(status);
             meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waited);
             if (!isWritten && status == HttpStatus.OK_200) {

@@ -13,8 +13,8 @@ import org.eclipse.jetty.util.Blocker;
  * needed for others is cut off. One thread at a time.
  */
 final class ResponseBody extends OutputStream {
-    /** Pieces up to this size are bounded by the number of connections. */
-    private static final int UNCOUNTED_BYTES = 64 << 10;
+    /** Pieces up to this size are sent even when the share is used up, so that watches keep flowing. */
+    private static final int NEVER_REFUSED_BYTES = 64 << 10;
 
     private final Response response;
     private final HeapShare.Part heap;
@@ -31,8 +31,11 @@ final class ResponseBody extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        int counted = length > UNCOUNTED_BYTES ? length : 0;
-        if (!heap.take(counted)) {
+        // The whole array stays in memory during the write, and its writer usually has another buffer of that size.
+        long counted = length > HeapShare.UNCOUNTED_BYTES ? (long) bytes.length + Math.min(length, NEVER_REFUSED_BYTES) : 0;
+        if (length <= NEVER_REFUSED_BYTES) {
+            heap.takeUnchecked(counted);
+        } else if (!heap.take(counted)) {
             throw new IOException("too many large answers are under way");
         }
         try (Blocker.Callback written = Blocker.callback()) {

@@ -1,5 +1,6 @@
 package dev.parley.store.chat;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,5 +60,28 @@ public final class RoomPages {
                 HIGHEST, message -> found.size() < lacking && (theirs.contains(message) || found.add(message)));
         Collections.reverse(found);
         return found;
+    }
+
+    /** How many of the messages that {@link #after} returns fit into the given size. */
+    public int countAfter(ChatId id, long bytesMax) {
+        return count(id, message -> true, bytesMax);
+    }
+
+    /** How many of the messages that {@link #missing} returns fit into the given size. */
+    public int countMissing(Coverage theirs, long bytesMax) {
+        return count(held.floor(), message -> !theirs.contains(message), bytesMax);
+    }
+
+    private int count(ChatId after, Predicate<ChatMessage> wanted, long bytesMax) {
+        long[] bytes = {0};
+        int[] count = {0};
+        messages.ascending(after, message -> {
+            if (wanted.test(message)) {
+                bytes[0] += message.bytes();
+                count[0] += bytes[0] <= bytesMax ? 1 : 0;
+            }
+            return bytes[0] <= bytesMax;
+        });
+        return count[0];
     }
 }

@@ -1,5 +1,6 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.RevisionRecord;
@@ -23,7 +24,10 @@ final class ChangeHub {
     /** Revisions are remembered, so that none is missed between the caller's read and the arrival of its interest. */
     static final int REVISIONS_REMEMBERED_MAX = 1_024;
 
-    static final int CHANGES_REMEMBERED_MAX = 65_536;
+    /** What a change with a short key takes. A change with a longer key counts as several. */
+    private static final int CHANGE_BYTES = 96;
+
+    static final int CHANGES_REMEMBERED_MAX = (int) (MemoryBudget.RECENT_CHANGES.bytes() / CHANGE_BYTES);
 
     private record Place(Keyspace keyspace, Bytes key) {}
 
@@ -129,12 +133,20 @@ final class ChangeHub {
     private void remember(RevisionRecord record) {
         newest = record.revision();
         recent.addLast(record);
-        changesRemembered += record.changes().size();
+        changesRemembered += weight(record);
         while (recent.size() > REVISIONS_REMEMBERED_MAX || changesRemembered > CHANGES_REMEMBERED_MAX) {
             RevisionRecord oldest = recent.removeFirst();
-            changesRemembered -= oldest.changes().size();
+            changesRemembered -= weight(oldest);
             forgottenUpTo = oldest.revision();
         }
+    }
+
+    private static int weight(RevisionRecord record) {
+        int weight = 0;
+        for (int i = 0; i < record.changes().size(); i++) {
+            weight += 1 + record.changes().get(i).key().bytes().size() / CHANGE_BYTES;
+        }
+        return weight;
     }
 
     private void notifyMet(RevisionRecord record) {

@@ -1,5 +1,6 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 
 /**
@@ -48,7 +49,7 @@ public record ReplicaConfig(
      * @param interestsMax waits for a change
      */
     public record Waiting(int submissionsMax, long submissionBytesMax, int readsMax, int interestsMax) {
-        public static final Waiting DEFAULT = new Waiting(16_384, 16 << 20, 16_384, 65_536);
+        public static final Waiting DEFAULT = new Waiting(16_384, MemoryBudget.WRITE_QUEUE.bytes(), 16_384, 65_536);
     }
 
     /**

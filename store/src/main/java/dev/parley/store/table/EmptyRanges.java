@@ -1,5 +1,6 @@
 package dev.parley.store.table;
 
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.table.file.EncodedKeys;
 import java.util.Arrays;
 import java.util.Map;
@@ -16,8 +17,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * which it was found empty.
  */
 final class EmptyRanges {
-    /** With keys of the greatest length these take 16 MiB. */
     private static final int RANGES_MAX = 8_192;
+
+    /** With long keys, fewer ranges are kept. */
+    private static final long RANGE_BYTES_MAX = MemoryBudget.EMPTY_RANGES.bytes() / 2;
 
     /** So many values written last are remembered, for scans of a state from before them; a power of two. */
     private static final int WRITTEN_KEPT = 4_096;
@@ -34,6 +37,7 @@ final class EmptyRanges {
     private final byte[][] written = new byte[WRITTEN_KEPT][];
     private final long[] writtenAt = new long[WRITTEN_KEPT];
     private long writtenCount;
+    private int largestRangeBytes = 1;
     private byte[] evicted = {};
 
     /** The owner thread wrote a value, which is not published yet. @param version its encoded key */
@@ -62,7 +66,8 @@ final class EmptyRanges {
 
     private void put(byte[] start, Empty range) {
         byStart.put(start, range);
-        if (byStart.size() > RANGES_MAX) {
+        largestRangeBytes = Math.max(largestRangeBytes, start.length + range.end().length);
+        while (byStart.size() > Math.min(RANGES_MAX, RANGE_BYTES_MAX / largestRangeBytes)) {
             Map.Entry<byte[], Empty> next = byStart.higherEntry(evicted);
             evicted = next == null ? byStart.firstKey() : next.getKey();
             byStart.remove(evicted);

@@ -54,9 +54,11 @@ final class FlushScheduler {
         requested.set(true);
     }
 
-    /** Whether the disk does not keep up: the memtable has outgrown its bound while the one before it is still written. */
+    /** Whether the disk does not keep up: both memtables together have outgrown their limit during a flush. */
     boolean isBehind() {
-        return flushing.isPresent() && state.layers().active().heapBytes() > config.memtableBytesMax();
+        Layers layers = state.layers();
+        long frozenBytes = layers.frozen().map(MemTable::heapBytes).orElse(0L);
+        return flushing.isPresent() && layers.active().heapBytes() + frozenBytes > config.memtableBytesMax();
     }
 
     /** Blocks until the flush under way has ended. */

@@ -1,5 +1,6 @@
 package dev.parley.store.table;
 
+import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 
 /**
@@ -8,8 +9,8 @@ import java.time.Duration;
  * @param flushBytes a memtable of about this many bytes on the heap is flushed
  * @param flushInterval the longest an entry of the log waits for its flush to begin
  * @param flushLogEntries so many entries of the log since the last flush begin one
- * @param memtableBytesMax when the active memtable is this large and the one before it still being flushed, apply
- *     waits; the heap thus holds about twice this at most, beside one entry of the log
+ * @param memtableBytesMax apply waits while the active memtable and the one being flushed together exceed this; one log entry
+ *     can come on top
  * @param spillBytes contents above this lie in value files, at most 4096
  * @param mergeWidth so many tables of a similar size are merged
  * @param tablesMax with more tables than this, those that are cheapest to merge are merged whatever their size
@@ -25,7 +26,7 @@ public record TableConfig(
         int tablesMax,
         long reserveBytes) {
     public static final TableConfig DEFAULT =
-            new TableConfig(16 << 20, Duration.ofSeconds(5), 10_000, 64 << 20, 2048, 4, 24, 256 << 20);
+            new TableConfig(16 << 20, Duration.ofSeconds(5), 10_000, MemoryBudget.MEMTABLES.bytes(), 2048, 4, 24, 256 << 20);
 
     /** Eight entries with the longest keys and this must fit a page. */
     private static final int SPILL_BYTES_MAX = 4096;
@@ -62,7 +63,7 @@ public record TableConfig(
                 bytes,
                 flushInterval,
                 flushLogEntries,
-                Math.max(memtableBytesMax, bytes),
+                Math.max(memtableBytesMax, 2 * bytes),
                 spillBytes,
                 mergeWidth,
                 tablesMax,

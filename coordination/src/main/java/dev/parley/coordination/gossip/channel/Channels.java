@@ -1,5 +1,7 @@
 package dev.parley.coordination.gossip.channel;
 
+import dev.parley.coordination.gossip.RetentionLimit;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
@@ -45,6 +47,7 @@ public final class Channels implements PeerService, AutoCloseable {
     private final Publisher self;
     private final LongSupplier epochMillis;
     private final SortedMap<String, Topic> topics = new TreeMap<>();
+    private final RetentionLimit retained = new RetentionLimit(MemoryBudget.CHANNELS.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private Channels(Mesh mesh, LongSupplier epochMillis) {
@@ -87,9 +90,15 @@ public final class Channels implements PeerService, AutoCloseable {
             }
             long sequence = topic.get().nextSequence(self);
             ChannelMessage message = new ChannelMessage(self, sequence, epochMillis.getAsLong(), data);
-            topic.get().take(message, sequence);
+            take(topic.get(), message, sequence);
             topics.notifyAll();
             return Optional.of(message);
+        }
+    }
+
+    private void take(Topic topic, ChannelMessage message, long floor) {
+        if (topic.take(message, floor)) {
+            retained.added(message.bytes(), topics.values());
         }
     }
 
@@ -149,7 +158,7 @@ public final class Channels implements PeerService, AutoCloseable {
         switch (TopicMessage.decode(content)) {
             case TopicMessage.Published(String name, var messages) -> {
                 synchronized (topics) {
-                    topic(name).ifPresent(topic -> messages.forEach(sent -> topic.take(sent.message(), sent.floor())));
+                    topic(name).ifPresent(topic -> messages.forEach(sent -> take(topic, sent.message(), sent.floor())));
                     topics.notifyAll();
                 }
             }

@@ -1,5 +1,6 @@
 package dev.parley.coordination.gossip.channel;
 
+import dev.parley.coordination.gossip.RetentionLimit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * The last messages of one topic, in the order in which this node got them, and of each publisher how far. Pure. Not
  * thread-safe.
  */
-final class Topic {
+final class Topic implements RetentionLimit.Buffer {
     private final int messagesMax;
     private final int bytesMax;
     private final Deque<ChannelMessage> last = new ArrayDeque<>();
@@ -54,6 +55,14 @@ final class Topic {
             bytes -= last.remove().bytes();
         }
         return true;
+    }
+
+    @Override
+    public long shrinkTo(long retainedMax) {
+        while (bytes > retainedMax) {
+            bytes -= last.remove().bytes();
+        }
+        return bytes;
     }
 
     /** Of each publisher the last number. */

@@ -1,5 +1,6 @@
 package dev.parley.coordination.gossip.chat;
 
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.table.TableConfig;
 import java.time.Duration;
@@ -16,8 +17,8 @@ public record ChatConfig(RoomRetention retention, Duration patience, TableConfig
             RoomRetention.DEFAULT,
             Duration.ofSeconds(10),
             TableConfig.DEFAULT
-                    .withMemtableBytesMax(16 << 20)
-                    .withFlushBytes(4 << 20)
+                    .withFlushBytes(MemoryBudget.CHAT_MEMTABLES.bytes() / 3)
+.withMemtableBytesMax(MemoryBudget.CHAT_MEMTABLES.bytes())
                     .withFlushInterval(Duration.ofSeconds(30))
                     .withFlushLogEntries(50_000)
                     .withMerging(4, 12));

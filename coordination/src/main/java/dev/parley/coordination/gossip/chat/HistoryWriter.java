@@ -1,5 +1,7 @@
 package dev.parley.coordination.gossip.chat;
 
+import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.chat.ChatEntry;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatMessage;
@@ -21,12 +23,17 @@ final class HistoryWriter implements AutoCloseable {
     private static final long LOOK_EVERY_MILLIS = 500;
 
     /** Messages, and what follows when they are on disk. */
-    record Work(List<ChatMessage> messages, Runnable durable) {}
+    record Work(List<ChatMessage> messages, Runnable durable) {
+        long bytes() {
+            return messages.stream().mapToLong(ChatMessage::bytes).sum();
+        }
+    }
 
     private final ChatHistory history;
     private final ChatClock clock;
     private final Runnable maintain;
     private final BlockingQueue<Work> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+    private final MemoryAccount memory = MemoryAccount.limitedTo(MemoryBudget.CHAT_WRITE_QUEUE.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean broken = new AtomicBoolean();
     private final AtomicBoolean letGo = new AtomicBoolean();
@@ -46,7 +53,14 @@ final class HistoryWriter implements AutoCloseable {
 
     /** @return false when too much waits, or the disk failed */
     boolean offer(Work work) {
-        return !closed.get() && !broken.get() && waiting.offer(work);
+        if (closed.get() || broken.get() || !memory.take(work.bytes())) {
+            return false;
+        }
+        boolean queued = waiting.offer(work);
+        if (!queued) {
+            memory.release(work.bytes());
+        }
+        return queued;
     }
 
     private void run() {
@@ -97,6 +111,7 @@ final class HistoryWriter implements AutoCloseable {
                 clock.reserved(stamp);
             }
         });
+        group.forEach(work -> memory.release(work.bytes()));
         group.forEach(work -> work.durable().run());
     }
 

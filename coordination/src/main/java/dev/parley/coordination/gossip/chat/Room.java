@@ -1,5 +1,7 @@
 package dev.parley.coordination.gossip.chat;
 
+import java.util.function.LongConsumer;
+import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
@@ -22,24 +24,33 @@ import java.util.function.Function;
  * One room at this node: its history, and what came lately in the order in which it came, for those who follow. Only the
  * history's owner changes it; any thread reads. Pages are read from tables, without holding anybody up.
  */
-final class Room {
+final class Room implements RetentionLimit.Buffer {
     static final int FOLLOWED_MAX = 2_000;
 
-    private static final int FOLLOWED_BYTES_MAX = 4 << 20;
+    /** A follower that has missed more than this many bytes catches up in several turns. */
+    private static final int MISSED_BYTES_MAX = 4 << 20;
+
+    /** This many messages of the largest size fit into {@link #MISSED_BYTES_MAX}. */
+    private static final int MISSED_ALWAYS_FITTING = 250;
     private static final int AUTHORS_OF_CHEAP_POSITION = 8;
     private static final int POSITION_EVERY = 16;
 
     private final String name;
     private final ChatHistory history;
     private final RoomState state;
+    private final LongConsumer onRetained;
     private final Deque<Arrival> lately = new ArrayDeque<>();
     private long latelyBytes;
     private long arrived;
     private boolean changed;
     private Optional<Bytes> digest = Optional.empty();
 
-    /** @param state handed over */
-    Room(String name, ChatHistory history, RoomState state) {
+    /**
+     * @param state handed over
+     * @param onRetained is given the size of each message that is kept for followers, on the owner's thread
+     */
+    Room(String name, ChatHistory history, RoomState state, LongConsumer onRetained) {
+        this.onRetained = onRetained;
         this.name = name;
         this.history = history;
         this.state = state;
@@ -51,25 +62,44 @@ final class Room {
      * @param origin whoever posted it through this node
      * @param position behind it, for who read everything before; not with every message
      */
-    record Arrival(ChatMessage message, Optional<Object> origin, Optional<String> position) {}
+    record Arrival(ChatMessage message, Optional<Object> origin, Optional<String> position) {
+        long bytes() {
+            return message.bytes() + position.map(String::length).orElse(0);
+        }
+    }
 
     // -- changing: the owner --------------------------------------------------------------------------------------
 
     /** It is on the disk; from here on it is seen. @return whether it is new here */
-    synchronized boolean arrive(ChatMessage message, Optional<Object> origin) {
+    boolean arrive(ChatMessage message, Optional<Object> origin) {
+        Optional<Arrival> arrival = add(message, origin);
+        arrival.ifPresent(added -> onRetained.accept(added.bytes())); // outside the lock, because it may lock other rooms
+        return arrival.isPresent();
+    }
+
+    private synchronized Optional<Arrival> add(ChatMessage message, Optional<Object> origin) {
         touch();
         if (!state.add(message)) {
-            return false;
+            return Optional.empty();
         }
         history.publish();
         arrived++;
-        lately.add(new Arrival(message, origin, position()));
-        latelyBytes += message.bytes();
-        while (lately.size() > FOLLOWED_MAX || latelyBytes > FOLLOWED_BYTES_MAX) {
-            latelyBytes -= lately.remove().message().bytes();
+        Arrival arrival = new Arrival(message, origin, position());
+        lately.add(arrival);
+        latelyBytes += arrival.bytes();
+        if (lately.size() > FOLLOWED_MAX) {
+            latelyBytes -= lately.remove().bytes();
         }
         notifyAll();
-        return true;
+        return Optional.of(arrival);
+    }
+
+    @Override
+    public synchronized long shrinkTo(long bytesMax) {
+        while (latelyBytes > bytesMax) {
+            latelyBytes -= lately.remove().bytes();
+        }
+        return latelyBytes;
     }
 
     private void touch() {
@@ -209,14 +239,29 @@ final class Room {
 
     private Chat.Start start(Optional<ChatPosition> after, int lastMax, int missedMax) {
         return read(frozen -> {
-            Chat.Reading reading =
-                    after.<Chat.Reading>map(Chat.Reading.After::new).orElseGet(Chat.Reading.Last::new);
-            Chat.Page page = page(frozen.pages(), reading, after.isPresent() ? missedMax : lastMax);
+            
+            Chat.Page page = after.map(from -> missed(frozen.pages(), from, missedMax))
+                    .orElseGet(() -> page(frozen.pages(), new Chat.Reading.Last(), lastMax));
             String position = page.more() && after.isPresent()
                     ? page.position()
                     : new ChatPosition.Seen(frozen.pages().coverage()).text();
             return new Chat.Start(page.messages(), after.isPresent() && page.more(), position, frozen.arrived());
         });
+    }
+
+    /** The messages after a position, limited by count and by size. */
+    private static Chat.Page missed(RoomPages pages, ChatPosition after, int countMax) {
+        Chat.Reading reading = new Chat.Reading.After(after);
+        Chat.Page first = page(pages, reading, Math.min(countMax, MISSED_ALWAYS_FITTING));
+        if (!first.more()) {
+            return first;
+        }
+        int fitting =
+                switch (after) {
+                    case ChatPosition.Behind(var id) -> pages.countAfter(id, MISSED_BYTES_MAX);
+                    case ChatPosition.Seen(var coverage) -> pages.countMissing(coverage, MISSED_BYTES_MAX);
+                };
+        return page(pages, reading, Math.min(countMax, fitting));
     }
 
     /** What came behind the cursor; waits for it. Empty when it is out of reach: the reader was too slow. */

@@ -1,5 +1,7 @@
 package dev.parley.coordination.gossip.chat;
 
+import dev.parley.coordination.gossip.RetentionLimit;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
@@ -22,10 +24,13 @@ final class Rooms {
     /** Those without a message, for as long as somebody follows them. Its monitor is held by whoever makes a room. */
     private final Map<String, WeakReference<Room>> awaited = new HashMap<>();
 
+    /** Confined to the owner. */
+    private final RetentionLimit recent = new RetentionLimit(MemoryBudget.CHAT_RECENT.bytes());
+
     /** With what was there at the start. */
     Rooms(ChatHistory history) {
         this.history = history;
-        history.rooms().forEach((name, state) -> rooms.put(name, new Room(name, history, state)));
+        history.rooms().forEach((name, state) -> rooms.put(name, new Room(name, history, state, this::retained)));
     }
 
     /** For who has a message for it. Empty when it is not there and there are too many already. */
@@ -67,7 +72,11 @@ final class Rooms {
     }
 
     private Room fresh(String name) {
-        return new Room(name, history, new RoomState(history.messages(name)));
+        return new Room(name, history, new RoomState(history.messages(name)), this::retained);
+    }
+
+    private void retained(long bytes) {
+        recent.added(bytes, rooms.values());
     }
 
     Optional<Room> find(String name) {

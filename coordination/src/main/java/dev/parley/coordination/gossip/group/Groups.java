@@ -1,5 +1,6 @@
 package dev.parley.coordination.gossip.group;
 
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
@@ -32,7 +33,7 @@ public final class Groups implements PeerService, AutoCloseable {
     public static final int OWN_MAX = 10_000;
 
     /** Of their names and what they bring, as they are told to a peer that connects: it must fit into what may wait for it. */
-    public static final int OWN_BYTES_MAX = 3 << 20;
+    public static final int OWN_BYTES_MAX = (int) MemoryBudget.GROUP_MEMBERS.bytes() / 3;
 
     /** Of what a member brings with it, in JSON. */
     public static final int DATA_BYTES_MAX = 4 << 10;

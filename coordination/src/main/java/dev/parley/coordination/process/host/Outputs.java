@@ -1,5 +1,7 @@
 package dev.parley.coordination.process.host;
 
+import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.LineBuffer;
 import dev.parley.coordination.process.ProcessHost.LogLine;
@@ -30,6 +32,7 @@ final class Outputs implements AutoCloseable {
     private static final int CHARS_WAITING_MAX = 1 << 20;
     private static final Duration LAST_WORDS = Duration.ofSeconds(2);
 
+    private final MemoryAccount memory = MemoryAccount.limitedTo(MemoryBudget.PROCESS_OUTPUT.bytes());
     private final OutputConfig config;
     private final LongSupplier epochMillis;
     private final Map<String, Voice> voices = new ConcurrentHashMap<>();
@@ -62,7 +65,7 @@ final class Outputs implements AutoCloseable {
     private final class Voice {
         private final String name;
         private final OutputFiles files;
-        private final LineBuffer waiting = new LineBuffer(LINES_WAITING_MAX, CHARS_WAITING_MAX);
+        private final LineBuffer waiting = new LineBuffer(LINES_WAITING_MAX, CHARS_WAITING_MAX, memory);
         private final AtomicBoolean announced = new AtomicBoolean();
         private final Object order = new Object();
         private long next;

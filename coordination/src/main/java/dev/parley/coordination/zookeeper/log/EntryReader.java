@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.log;
 
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.zookeeper.server.CommittedTree.Look;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogEvent.StoredEntry;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryReader {
     private static final int ATTEMPTS_MAX = 20;
     /** What the entries of one window should weigh together, going by the last ones. */
-    private static final int WINDOW_BYTES = 4 << 20;
+    private static final int WINDOW_BYTES = (int) MemoryBudget.LOG_READ_AHEAD.bytes();
 
     private final LogContext context;
     private final SegmentLoader loader;

@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.server;
 
+import dev.parley.store.data.MemoryBudget;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +21,7 @@ import org.apache.zookeeper.txn.TxnHeader;
 class ShortCommitLog extends ZKDatabase {
     private static final int PROPOSALS_MAX = 150;
 
-    static final long BYTES_MAX = 8 << 20;
+    static final long BYTES_MAX = (int) MemoryBudget.ZOOKEEPER_COMMIT_LOG.bytes();
 
     /** Of the committed log, in its order. */
     private final Deque<Long> sizes = new ArrayDeque<>();

@@ -1,5 +1,6 @@
 package dev.parley.http.api.gossip;
 
+import dev.parley.store.data.MemoryAccount;
 import dev.parley.coordination.gossip.group.GroupEvent;
 import dev.parley.coordination.gossip.group.GroupMember;
 import dev.parley.coordination.gossip.group.Groups;
@@ -167,7 +168,7 @@ public final class GroupResource implements Resource {
     private Answer events(ApiRequest request, String rest) {
         String group = ResourceNames.ofPath(rest);
         request.params(List.of());
-        return EventWriter.answer(new Events(group));
+        return EventWriter.answer(new Events(group, request.heap().account()));
     }
 
     private static void write(JsonWriter json, GroupMember member) {
@@ -192,12 +193,14 @@ public final class GroupResource implements Resource {
         private final String group;
         private final BlockingQueue<GroupEvent> unread = new ArrayBlockingQueue<>(UNREAD_MAX);
         private final AtomicBoolean lost = new AtomicBoolean();
+        private final MemoryAccount memory;
         private final AutoCloseable listening;
 
-        Events(String group) {
+        Events(String group, MemoryAccount memory) {
+            this.memory = memory;
             this.group = group;
             this.listening = groups.listen(group, event -> {
-                if (!unread.offer(event)) {
+                if (lost.get() || !memory.take(largeBytes(event)) || !unread.offer(event)) {
                     lost.set(true);
                 }
             });
@@ -209,6 +212,7 @@ public final class GroupResource implements Resource {
             while (!stopping.getAsBoolean()) {
                 for (GroupEvent event = poll(EventWriter.SLICE); event != null; event = poll(Duration.ZERO)) {
                     write(writer, event);
+                    memory.release(largeBytes(event));
                 }
                 if (lost.get()) {
                     writer.event("lagged", "", json -> json.object().end());
@@ -218,6 +222,11 @@ public final class GroupResource implements Resource {
                 writer.flushOrKeepAlive();
             }
             writer.closing();
+        }
+
+        /** Small events are bounded by their number, and must not be lost because large requests fill the heap. */
+        private static int largeBytes(GroupEvent event) {
+            return event instanceof GroupEvent.Message message && message.data().size() > 256 ? message.data().size() : 0;
         }
 
         private GroupEvent poll(Duration patience) throws IOException {

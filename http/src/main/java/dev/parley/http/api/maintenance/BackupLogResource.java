@@ -1,5 +1,7 @@
 package dev.parley.http.api.maintenance;
 
+import dev.parley.store.data.MemoryBudget;
+import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
@@ -23,7 +25,7 @@ import dev.parley.store.replica.Replica;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.concurrent.Semaphore;
+
 
 /**
  * {@code /v1/backup/log}: the log entries that this node applied after an index, for a continuous backup.
@@ -33,12 +35,12 @@ import java.util.concurrent.Semaphore;
  */
 final class BackupLogResource implements Resource {
     private static final List<String> PARAMETERS = List.of("after", "timeout");
-    private static final long TAIL_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 16, 256L << 20);
+    private static final long TAIL_BYTES = MemoryBudget.LOG_TAIL.bytes();
     private static final long PAGE_BYTES = 2 << 20;
     private static final int PAGES_IN_FLIGHT_MAX = 4;
 
     private final Environment environment;
-    private final Semaphore pages = new Semaphore(PAGES_IN_FLIGHT_MAX);
+    private final DownloadSlots pages = new DownloadSlots(PAGES_IN_FLIGHT_MAX);
 
     BackupLogResource(Environment environment) {
         this.environment = environment;
@@ -64,18 +66,19 @@ final class BackupLogResource implements Resource {
         LogTail tail = request.replica().logTail().orElseThrow(() -> Outcomes.refusal(Replica.Refusal.NOT_READY));
         tail.reserve(TAIL_BYTES);
         LogPage page = tail.read(after, PAGE_BYTES);
-        if (!pages.tryAcquire()) {
-            throw Problem.of(ProblemType.QUEUE_FULL, "Too many continuous backups are reading from this node.");
-        }
+        DownloadSlots.Slot slot = pages.tryAcquire(request.heap().client())
+                .orElseThrow(() -> Problem.of(ProblemType.QUEUE_FULL, "Too many continuous backups are reading from this node."));
         return answer.stream(
                 "application/octet-stream",
-                new PageBody(page.last() >= applied ? page.completeUntil(askedAtMillis - 1) : page));
+                new PageBody(page.last() >= applied ? page.completeUntil(askedAtMillis - 1) : page, slot));
     }
 
-    private final class PageBody implements Answer.Stream {
+    private static final class PageBody implements Answer.Stream {
         private final LogPage page;
+        private final DownloadSlots.Slot slot;
 
-        PageBody(LogPage page) {
+        PageBody(LogPage page, DownloadSlots.Slot slot) {
+            this.slot = slot;
             this.page = page;
         }
 
@@ -86,7 +89,7 @@ final class BackupLogResource implements Resource {
 
         @Override
         public void close() {
-            pages.release();
+            slot.close();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.parley.http.api.maintenance;
 
+import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.OpenRead;
@@ -22,7 +23,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
+
 import java.util.stream.Stream;
 
 /** {@code /v1/backup}: the state of this moment as one archive, while reads and writes go on. One at a time in the cluster. */
@@ -35,7 +36,7 @@ public final class BackupResource implements Resource {
     private final Checkpoints checkpoints;
     private final Environment ambient;
     private final BackupLogResource log;
-    private final Semaphore here = new Semaphore(1);
+    private final DownloadSlots slots = new DownloadSlots(1);
 
     public BackupResource(String cluster, Checkpoints checkpoints, Environment ambient) {
         this.cluster = cluster;
@@ -60,22 +61,21 @@ public final class BackupResource implements Resource {
     private Answer get(ApiRequest request, String rest) {
         Params params = request.params(ReadLevel.NEWEST);
         ReadLevel level = ReadLevel.of(params);
-        if (!here.tryAcquire()) {
-            throw Problem.of(ProblemType.QUEUE_FULL, "Another backup of this node is under way.");
-        }
+        DownloadSlots.Slot slot = slots.tryAcquire(request.heap().client())
+                .orElseThrow(() -> Problem.of(ProblemType.QUEUE_FULL, "Another backup of this node is under way."));
         boolean taken = false;
         try {
-            Answer answer = backup(request, level, params.timeout());
+            Answer answer = backup(request, level, params.timeout(), slot);
             taken = true;
             return answer;
         } finally {
             if (!taken) {
-                here.release();
+                slot.close();
             }
         }
     }
 
-    private Answer backup(ApiRequest request, ReadLevel level, Duration timeout) {
+    private Answer backup(ApiRequest request, ReadLevel level, Duration timeout, DownloadSlots.Slot slot) {
         Permit turn = checkpoints
                 .turns()
                 .acquire(DUTY, timeout)
@@ -84,7 +84,7 @@ public final class BackupResource implements Resource {
                         () -> Problem.of(ProblemType.QUEUE_FULL, "Another node of the cluster is taking a backup."));
         boolean taken = false;
         try {
-            Answer answer = backup(request, level, timeout, turn);
+            Answer answer = backup(request, level, timeout, turn, slot);
             taken = true;
             return answer;
         } finally {
@@ -94,7 +94,7 @@ public final class BackupResource implements Resource {
         }
     }
 
-    private Answer backup(ApiRequest request, ReadLevel level, Duration timeout, Permit turn) {
+    private Answer backup(ApiRequest request, ReadLevel level, Duration timeout, Permit turn, DownloadSlots.Slot slot) {
         Answer answer;
         Position least;
         try (OpenRead read = level.open(request.replica())) {
@@ -105,14 +105,16 @@ public final class BackupResource implements Resource {
                 .durable(least.applied(), timeout)
                 .orElseThrow(() ->
                         Problem.of(ProblemType.TIMED_OUT, "The state was not durable on this node in the time given."));
-        return answer.revision(checkpoint.position().revision()).stream(ARCHIVE, new Copy(checkpoint, turn));
+        return answer.revision(checkpoint.position().revision()).stream(ARCHIVE, new Copy(checkpoint, turn, slot));
     }
 
     private final class Copy implements Answer.Stream {
         private final Checkpoint checkpoint;
         private final Permit turn;
+        private final DownloadSlots.Slot slot;
 
-        Copy(Checkpoint checkpoint, Permit turn) {
+        Copy(Checkpoint checkpoint, Permit turn, DownloadSlots.Slot slot) {
+            this.slot = slot;
             this.checkpoint = checkpoint;
             this.turn = turn;
         }
@@ -126,7 +128,7 @@ public final class BackupResource implements Resource {
         public void close() {
             checkpoint.close();
             turn.close();
-            here.release();
+            slot.close();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.parley.http.api.process;
 
+import dev.parley.store.data.MemoryAccount;
 import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.process.LineBuffer;
 import dev.parley.coordination.process.ProcessHost;
@@ -100,7 +101,7 @@ public final class ProcessLogs implements Resource {
                     .orElse(node));
             Optional<ProcessHost> host = desk.host();
             if (owner.equals(node) && host.isPresent()) {
-                return read.mark(EventWriter.answer(new Local(host.get(), name, lines)));
+                return read.mark(EventWriter.answer(new Local(host.get(), name, lines, request.heap().account())));
             }
             Optional<String> url =
                     Members.find(read.view(), owner).map(Members.Member::url).filter(found -> !owner.equals(node));
@@ -118,9 +119,10 @@ public final class ProcessLogs implements Resource {
         private final ProcessHost host;
         private final String name;
         private final int lines;
-        private final LineBuffer unread = new LineBuffer(UNREAD_LINES_MAX, UNREAD_CHARS_MAX);
+        private final LineBuffer unread;
 
-        Local(ProcessHost host, String name, int lines) {
+        Local(ProcessHost host, String name, int lines, MemoryAccount memory) {
+            this.unread = new LineBuffer(UNREAD_LINES_MAX, UNREAD_CHARS_MAX, memory);
             this.host = host;
             this.name = name;
             this.lines = lines;

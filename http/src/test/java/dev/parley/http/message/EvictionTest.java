@@ -1,0 +1,75 @@
+package dev.parley.http.message;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.store.data.MemoryAccount;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Which clients lose their memory or their download slot, and when. */
+class EvictionTest {
+    private static final class Client implements ClientProgress {
+        Duration stalledFor = Duration.ZERO;
+        Runnable onDisconnect = () -> {};
+        boolean disconnected;
+
+        @Override
+        public Duration stalledFor() {
+            return stalledFor;
+        }
+
+        @Override
+        public void restartClock() {
+            stalledFor = Duration.ZERO;
+        }
+
+        @Override
+        public void disconnect() {
+            disconnected = true;
+            onDisconnect.run();
+        }
+    }
+
+    @Test
+    void onlyStalledClientsAreEvictedAndOnlyAsManyAsNecessary() {
+        HeapShare heap = new HeapShare(300);
+        List<Client> clients = List.of(new Client(), new Client(), new Client());
+        clients.forEach(client -> heap.part(client).require(100));
+        assertFalse(heap.part().take(100));
+
+        clients.get(1).stalledFor = HeapShare.STALLED_AFTER;
+        clients.get(2).stalledFor = HeapShare.STALLED_AFTER;
+
+        assertTrue(heap.part().take(100));
+        assertEquals(1, clients.stream().filter(client -> client.disconnected).count());
+        assertFalse(heap.part().take(200));
+        assertFalse(clients.getFirst().disconnected);
+    }
+
+    @Test
+    void aBufferThatOutlivesItsRequestHoldsNoMemory() {
+        HeapShare heap = new HeapShare(100);
+        HeapShare.Part part = heap.part();
+        MemoryAccount buffer = part.account();
+        part.close();
+
+        assertFalse(buffer.take(100));
+        assertTrue(heap.part().take(100));
+    }
+
+    @Test
+    void aStalledDownloadLosesItsSlot() {
+        DownloadSlots slots = new DownloadSlots(1);
+        Client first = new Client();
+        first.onDisconnect = slots.tryAcquire(first).orElseThrow()::close;
+        assertTrue(slots.tryAcquire(new Client()).isEmpty());
+
+        first.stalledFor = DownloadSlots.STALLED_AFTER;
+
+        assertTrue(slots.tryAcquire(new Client()).isPresent());
+        assertTrue(slots.tryAcquire(new Client()).isEmpty());
+    }
+}

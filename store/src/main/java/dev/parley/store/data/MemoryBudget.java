@@ -1,0 +1,96 @@
+package dev.parley.store.data;
+
+/**
+ * The limits on what a node keeps in its heap, in one place. Each limit covers all items of its kind together: a limit per channel, room
+ * or request is not enough, because clients decide how many of those there are.
+ *
+ * <p>The limits must add up to less than the launcher's default heap, which {@code MemoryBudgetTest} checks. Anything new that grows with
+ * client input needs a constant here. The figures are for default settings and a cluster of three nodes.
+ */
+public enum MemoryBudget {
+    /** Request bodies and responses in flight, including what streams have buffered for their clients: a quarter of the heap. */
+    REQUESTS(0) {
+        @Override
+        public long bytes(long heapBytes) {
+            return heapBytes / 4;
+        }
+    },
+
+    /** The fixed cost of open requests, such as idle watches. Any excess reduces {@link #REQUESTS}, by a third at most. */
+    OPEN_REQUESTS(16),
+
+    /** Commands that wait to be sent to the log. */
+    WRITE_QUEUE(16),
+
+    /** The untrimmed log, which an embedded ZooKeeper holds in memory. Clients can fill four fifths of {@code log.bytes-max}. */
+    LOG(52),
+
+    /** Recent transactions that an embedded ZooKeeper keeps for followers. */
+    ZOOKEEPER_COMMIT_LOG(8),
+
+    /** Entries that were read from the log and are not applied yet. */
+    LOG_READ_AHEAD(4),
+
+    /** Applied entries kept for a continuous backup: a sixteenth of the heap, up to 256 MiB. */
+    LOG_TAIL(0) {
+        @Override
+        public long bytes(long heapBytes) {
+            return Math.min(heapBytes / 16, 256L << 20);
+        }
+    },
+
+    /** The active memtable and the one being flushed. */
+    MEMTABLES(48),
+
+    /** Key ranges that scans found empty, and the recently written keys that invalidate them; half each. */
+    EMPTY_RANGES(8),
+
+    /** The keys of recent changes, which new watches are compared with. */
+    RECENT_CHANGES(6),
+
+    /** Encoded events that watches of the etcd API share. */
+    SHARED_WATCH_EVENTS(4),
+
+    /** Compiled JSON schemas of the configuration. */
+    COMPILED_SCHEMAS(4),
+
+    /** Retained messages of all channels. */
+    CHANNELS(16),
+
+    /** The memtables of the chat history. */
+    CHAT_MEMTABLES(8),
+
+    /** Chat messages that wait to be written to disk. */
+    CHAT_WRITE_QUEUE(4),
+
+    /** Recent messages of all chat rooms, kept for connected clients. */
+    CHAT_RECENT(4),
+
+    /** Group members; a third for each node through which they joined. */
+    GROUP_MEMBERS(9),
+
+    /** Messages that wait to be sent to other nodes; a quarter for each of the two links to each of two peers. */
+    PEER_OUTBOXES(16),
+
+    /** Output of all processes that waits to be written to disk. */
+    PROCESS_OUTPUT(4),
+
+    /** An allowance, not a limit: the idle node, and small records such as events, lease timers and cached logins. */
+    BASELINE(24);
+
+    private final long fixedBytes;
+
+    MemoryBudget(int mebibytes) {
+        this.fixedBytes = (long) mebibytes << 20;
+    }
+
+    /** The limit for a heap of the given size. */
+    public long bytes(long heapBytes) {
+        return fixedBytes;
+    }
+
+    /** The limit in this JVM. */
+    public long bytes() {
+        return bytes(Runtime.getRuntime().maxMemory());
+    }
+}
