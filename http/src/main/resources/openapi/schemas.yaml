@@ -14,7 +14,7 @@ types:
   null: {type: "null"}
   json: {}
   bytes: {type: string, format: binary}
-  duration: {type: string, pattern: "^[0-9]+(ms|s|m|h)$"}
+  duration: {type: string, pattern: "^[0-9]+(ms|s|m|h|d)$"}
   time: {type: string, format: date-time}
 
 lists:

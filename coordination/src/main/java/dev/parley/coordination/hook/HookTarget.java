@@ -1,5 +1,6 @@
 package dev.parley.coordination.hook;
 
+import dev.parley.coordination.outgoing.UrlHost;
 import java.net.URI;
 import java.util.Collection;
 import java.util.Locale;
@@ -17,13 +18,12 @@ public record HookTarget(String host, int port) {
             URI uri = new URI(url);
             boolean secure = "https".equalsIgnoreCase(uri.getScheme());
             boolean web = secure || "http".equalsIgnoreCase(uri.getScheme());
-            if (!web || uri.getHost() == null || uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
+            if (!web ||  uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
                 return Optional.empty();
             }
-            int port = uri.getPort() >= 0 ? uri.getPort() : secure ? 443 : 80;
-            return port > 0 && port <= 65_535
-                    ? Optional.of(new HookTarget(uri.getHost().toLowerCase(Locale.ROOT), port))
-                    : Optional.empty();
+            return UrlHost.of(uri)
+                    .filter(host -> host.port() > 0 && host.port() <= 65_535)
+                    .map(host -> new HookTarget(host.name().toLowerCase(Locale.ROOT), host.port()));
         } catch (java.net.URISyntaxException malformed) {
             return Optional.empty();
         }

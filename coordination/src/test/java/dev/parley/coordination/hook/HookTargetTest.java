@@ -51,4 +51,11 @@ final class HookTargetTest {
         assertFalse(of("http://any.example.org.evil.org/").isAmong(hosts));
         assertFalse(of("http://any.example.org/").isAmong(List.of()));
     }
+
+    @Test
+    void aHostNameMayHaveAnUnderscore() {
+        assertEquals(Optional.of(new HookTarget("shop_hooks", 8080)), HookTarget.of("http://Shop_hooks:8080/in"));
+        assertEquals(Optional.of(new HookTarget("shop_hooks", 443)), HookTarget.of("https://shop_hooks/in"));
+        assertEquals(Optional.empty(), HookTarget.of("http://user@shop_hooks/in"));
+    }
 }

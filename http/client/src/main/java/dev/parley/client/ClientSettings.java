@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 public final class ClientSettings {
     private static final String ENDPOINT_DEFAULT = "http://127.0.0.1:7070";
     private static final Pattern SCHEME = Pattern.compile("^[A-Za-z]+://.*");
+    private static final Pattern LABEL = Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}/)?[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
     private final List<URI> endpoints;
@@ -101,7 +102,10 @@ public final class ClientSettings {
         } catch (IllegalArgumentException malformed) {
             // Refused below.
         }
-        throw new IllegalArgumentException("a node must be a URL such as " + ENDPOINT_DEFAULT + ", was " + text);
+        String hint = text.contains("_")
+                ? "; Java's HTTP client cannot reach a host whose name has an underscore, so use an alias or the address"
+                : "";
+        throw new IllegalArgumentException("a node must be a URL such as " + ENDPOINT_DEFAULT + ", was " + text + hint);
     }
 
     private static String hostName() {
@@ -149,11 +153,11 @@ public final class ClientSettings {
     /**
      * With a label, such as {@code zone} and {@code a}, by which a gradual roll-out of the configuration chooses instances.
      *
-     * @param label as a name
+     * @param label as a name, optionally with a prefix as in {@code topology.kubernetes.io/zone}
      * @param value as a name
      */
     public ClientSettings withLabel(String label, String value) {
-        if (!NAME.matcher(label).matches() || !NAME.matcher(value).matches()) {
+        if (!LABEL.matcher(label).matches() || !NAME.matcher(value).matches()) {
             throw new IllegalArgumentException(
                     "labels and their values follow the rules of a name, was " + label + "=" + value);
         }

@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -44,5 +45,19 @@ class ClientSettingsTest {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> ParleyClient.of(settings.withCaFile(Path.of("/does/not/exist.pem"))));
+    }
+
+    @Test
+    void kubernetesLabelsAreAccepted() {
+        ClientSettings settings = ClientSettings.of("localhost:7070").withLabel("topology.kubernetes.io/zone", "eu-1a");
+
+        assertEquals(Map.of("topology.kubernetes.io/zone", "eu-1a"), settings.labels());
+    }
+
+    @Test
+    void anUnderscoreInAHostNameIsNamedAsTheCause() {
+        var refusal = assertThrows(IllegalArgumentException.class, () -> ClientSettings.of("http://shop_parley:7070"));
+
+        assertTrue(String.valueOf(refusal.getMessage()).contains("underscore"), refusal::getMessage);
     }
 }

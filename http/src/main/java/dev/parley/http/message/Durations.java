@@ -3,9 +3,10 @@ package dev.parley.http.message;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Durations in requests and answers: a whole number and a unit, {@code 500ms}, {@code 30s}, {@code 5m}, {@code 1h}. */
+/** Durations in requests and answers: a whole number and a unit, {@code 500ms}, {@code 30s}, {@code 5m}, {@code 1h}, {@code 7d}. */
 public final class Durations {
     private static final int DIGITS_MAX = 12;
+    private static final int DAY_DIGITS_MAX = 10;
 
     private Durations() {}
 
@@ -24,6 +25,8 @@ public final class Durations {
             case "s" -> Optional.of(Duration.ofSeconds(count));
             case "m" -> Optional.of(Duration.ofMinutes(count));
             case "h" -> Optional.of(Duration.ofHours(count));
+            // Any more would overflow when it is converted to milliseconds.
+            case "d" -> digits > DAY_DIGITS_MAX ? Optional.empty() : Optional.of(Duration.ofDays(count));
             default -> Optional.empty();
         };
     }

@@ -1,5 +1,6 @@
 package dev.parley.http.message;
 
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.Nearest;
 import dev.parley.store.data.Bytes;
@@ -121,9 +122,33 @@ public final class JsonObject {
             return Optional.empty();
         }
         if (!value.isTextual()) {
-            throw Problem.field(pointer(field), field + " must be a string of well-formed Unicode.");
+            throw Problem.field(pointer(field), field + stringRule(value));
         }
         return Optional.of(value.textValue());
+    }
+
+    /** The reader turns a string with an unpaired surrogate into a node of another type. Only then is Unicode the problem. */
+    private static String stringRule(JsonNode value) {
+        String actual =
+                switch (value.getNodeType()) {
+                    case NUMBER -> "a number";
+                    case BOOLEAN -> "a boolean";
+                    case NULL -> "null";
+                    case ARRAY -> "a list";
+                    case OBJECT -> "an object";
+                    default -> "";
+                };
+        return actual.isEmpty() ? " must be a string of well-formed Unicode." : " must be a string, not " + actual + ".";
+    }
+
+    /** A duration of {@code min} to {@code max}. */
+    public Optional<Duration> duration(String field, Duration min, Duration max) {
+        return Optional.ofNullable(node.get(field)).map(value -> Durations.parse(value.isTextual() ? value.textValue() : "")
+                .filter(given -> given.compareTo(min) >= 0 && given.compareTo(max) <= 0)
+                .orElseThrow(() -> Problem.field(
+                        pointer(field),
+                        field + " must be a duration from " + Durations.format(min) + " to " + Durations.format(max)
+                                + ": a string with a whole number and a unit, such as \"30s\".")));
     }
 
     public String requiredText(String field) {
@@ -221,7 +246,7 @@ public final class JsonObject {
         for (JsonNode element : list) {
             if (!element.isTextual()) {
                 throw Problem.field(
-                        pointer(field) + "/" + texts.size(), "This must be a string of well-formed Unicode.");
+                        pointer(field) + "/" + texts.size(), "This" + stringRule(element));
             }
             texts.add(element.textValue());
         }

@@ -151,7 +151,7 @@ public final class Params {
         if (duration.isEmpty()) {
             throw Problem.parameter(
                     name,
-                    name + " must be a whole number and a unit (ms, s, m or h), " + Durations.format(min) + " to "
+                    name + " must be a whole number and a unit (ms, s, m, h or d), " + Durations.format(min) + " to "
                             + Durations.format(max) + ".");
         }
         return duration;

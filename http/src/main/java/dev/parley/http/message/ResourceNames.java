@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 public final class ResourceNames {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
+    private static final String RULE = "A name is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.";
+
     private ResourceNames() {}
 
     /** @param raw a percent-encoded segment. @throws Problem when it is no name */
@@ -17,8 +19,7 @@ public final class ResourceNames {
         String name = Percent.ofPath(raw).map(bytes -> Bytes.wrap(bytes).utf8()).orElse("");
         if (!isName(name)) {
             throw Problem.of(
-                    ProblemType.MALFORMED_PATH,
-                    "A name is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.");
+                    ProblemType.MALFORMED_PATH, RULE);
         }
         return name;
     }
@@ -30,14 +31,14 @@ public final class ResourceNames {
     /** @throws Problem when the parameter holds no name */
     public static void requireName(String parameter, String text) {
         if (!NAME.matcher(text).matches()) {
-            throw Problem.parameter(parameter, parameter + " must be a name.");
+            throw Problem.parameter(parameter, parameter + " must be a name. " + RULE);
         }
     }
 
     /** @throws Problem when the field holds no name */
     public static void requireNameField(String pointer, String text) {
         if (!NAME.matcher(text).matches()) {
-            throw Problem.field(pointer, "This must be a name.");
+            throw Problem.field(pointer, "This must be a name. " + RULE);
         }
     }
 

@@ -37,7 +37,7 @@ class SyntaxTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "5", "s", "-5s", "+5s", "5 s", "1.5s", "5S", "5d", "5ss", "٥s", "9999999999999s", "1h30m"})
+            strings = {"", "5", "s", "-5s", "+5s", "5 s", "1.5s", "5S", "5w", "5ss", "٥s", "9999999999999s", "1h30m"})
     void anythingElseIsNoDuration(String text) {
         assertEquals(Optional.empty(), Durations.parse(text));
     }

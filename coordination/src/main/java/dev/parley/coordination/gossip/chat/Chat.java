@@ -103,8 +103,11 @@ public final class Chat implements AutoCloseable {
         /** @param durableOn on how many disks it is known to be */
         record Posted(ChatMessage message, int durableOn) implements Result {}
 
-        /** It was not taken: too much waits, or there are too many rooms. */
+        /** The message was not accepted because the node is overloaded. A retry may succeed. */
         record Refused(String why) implements Result {}
+
+        /** The message was not accepted because it would create another room. A retry will not help. */
+        record TooManyRooms(int max) implements Result {}
 
         /** It may be there, or come to be. */
         record Unknown() implements Result {}
@@ -118,7 +121,7 @@ public final class Chat implements AutoCloseable {
     public Result post(String room, String user, String text, Acks acks, Duration timeout, Object origin) {
         Optional<Room> place = rooms.room(room);
         if (place.isEmpty()) {
-            return new Result.Refused("there are " + Rooms.MAX + " rooms already");
+            return new Result.TooManyRooms(Rooms.MAX);
         }
         Optional<Pending> posted = write(place.get(), room, user, text, origin);
         if (posted.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.parley.coordination.process.callback;
 
+import dev.parley.coordination.outgoing.UrlHost;
 import dev.parley.coordination.outgoing.AddressRule;
 import java.net.URI;
 import java.util.List;
@@ -11,8 +12,7 @@ import java.util.Optional;
  * @param allowed {@code host}, any port, or {@code host:port}; names as they are written, none is looked up
  */
 public record Hosts(List<String> allowed) {
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
+    
 
     public Hosts {
         allowed = List.copyOf(allowed);
@@ -27,19 +27,21 @@ public record Hosts(List<String> allowed) {
             return Optional.of("must be a URL");
         }
         boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-        if (!web || uri.getHost() == null || uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
+        if (!web || UrlHost.of(uri).isEmpty() || uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
             return Optional.of("must be a URL that begins with http:// or https://, without a user and a fragment");
         }
-        int port = uri.getPort() >= 0 ? uri.getPort() : "https".equals(uri.getScheme()) ? HTTPS_PORT : HTTP_PORT;
+        UrlHost target = UrlHost.of(uri).orElseThrow();
+        String host = target.name();
+        int port = target.port();
         boolean may = allowed.stream()
                 .anyMatch(each ->
-                        each.equalsIgnoreCase(uri.getHost()) || each.equalsIgnoreCase(uri.getHost() + ":" + port));
+                        each.equalsIgnoreCase(host) || each.equalsIgnoreCase(host + ":" + port));
         if (!may) {
             return Optional.of(
-                    "must be on a host that this node's configuration allows, was " + uri.getHost() + ":" + port);
+                    "must be on a host that this node's configuration allows, was " + host + ":" + port);
         }
-        return AddressRule.isNeverCalled(uri.getHost())
-                ? Optional.of("must not be link-local, was " + uri.getHost())
+        return AddressRule.isNeverCalled(host)
+                ? Optional.of("must not be link-local, was " + host)
                 : Optional.empty();
     }
 }

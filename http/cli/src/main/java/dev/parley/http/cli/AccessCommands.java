@@ -93,13 +93,13 @@ final class AccessCommands {
         final NodeAnswer putUser(String name, List<String> roles) {
             ObjectNode body = Endpoint.JSON.createObjectNode();
             roles.forEach(body.putArray("roles")::add);
-            return put("/v1/access/users/" + Endpoint.encode(name), body);
+            return put("/v1/access/users/" + Endpoint.encodeName(name), body);
         }
 
         final NodeAnswer putRole(String name, List<String> permissions) {
             ObjectNode body = Endpoint.JSON.createObjectNode();
             permissions.forEach(body.putArray("permissions")::add);
-            return put("/v1/access/roles/" + Endpoint.encode(name), body);
+            return put("/v1/access/roles/" + Endpoint.encodeName(name), body);
         }
 
         /** Makes a token and writes it where only its owner can read it. @param user empty: whoever asks */

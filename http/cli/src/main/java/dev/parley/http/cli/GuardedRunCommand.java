@@ -129,7 +129,7 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
         JsonNode grant = endpoint.ask(
                         terminal,
                         "POST",
-                        "/v1/locks/" + Endpoint.encode(name),
+                        "/v1/locks/" + Endpoint.encodeName(name),
                         wanted.toString().getBytes(StandardCharsets.UTF_8),
                         JSON,
                         round.plus(ANSWERS_WITHIN))

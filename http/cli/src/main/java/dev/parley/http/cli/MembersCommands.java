@@ -77,7 +77,7 @@ final class MembersCommands {
 
         @Override
         public void run() {
-            ask("POST", "/v1/members/" + Endpoint.encode(id) + ":promote?" + TIMEOUT, new byte[0], Map.of());
+            ask("POST", "/v1/members/" + Endpoint.encodeName(id) + ":promote?" + TIMEOUT, new byte[0], Map.of());
             print(Endpoint.JSON.createObjectNode().put("promoted", id), "promoted " + id);
         }
     }
@@ -93,7 +93,7 @@ final class MembersCommands {
 
         @Override
         public void run() {
-            ask("POST", "/v1/members/" + Endpoint.encode(id) + ":demote?" + TIMEOUT, new byte[0], Map.of());
+            ask("POST", "/v1/members/" + Endpoint.encodeName(id) + ":demote?" + TIMEOUT, new byte[0], Map.of());
             print(Endpoint.JSON.createObjectNode().put("demoted", id), "demoted " + id);
         }
     }
@@ -116,7 +116,7 @@ final class MembersCommands {
         public void run() {
             ask(
                     "POST",
-                    "/v1/members/" + Endpoint.encode(former) + ":replace?" + TIMEOUT + "&by="
+                    "/v1/members/" + Endpoint.encodeName(former) + ":replace?" + TIMEOUT + "&by="
                             + Endpoint.encode(successor),
                     new byte[0],
                     Map.of());
@@ -140,7 +140,7 @@ final class MembersCommands {
 
         @Override
         public void run() {
-            delete("/v1/members/" + Endpoint.encode(id));
+            delete("/v1/members/" + Endpoint.encodeName(id));
             print(Endpoint.JSON.createObjectNode().put("removed", id), "removed " + id);
         }
     }

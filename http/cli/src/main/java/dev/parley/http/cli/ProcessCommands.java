@@ -93,7 +93,7 @@ final class ProcessCommands {
 
         @Override
         public void run() {
-            NodeAnswer reply = get(PROCESSES + Endpoint.encode(name));
+            NodeAnswer reply = get(PROCESSES + Endpoint.encodeName(name));
             print(reply, reply.json().toPrettyString());
         }
     }
@@ -196,7 +196,7 @@ final class ProcessCommands {
         command.print(
                 command.ask(
                         "POST",
-                        PROCESSES + Endpoint.encode(name) + ":" + wish,
+                        PROCESSES + Endpoint.encodeName(name) + ":" + wish,
                         body.getBytes(StandardCharsets.UTF_8),
                         AskingCommand.JSON),
                 wish + " " + name);
@@ -216,7 +216,7 @@ final class ProcessCommands {
 
         @Override
         public void run() {
-            delete(PROCESSES + Endpoint.encode(name));
+            delete(PROCESSES + Endpoint.encodeName(name));
             print(Endpoint.JSON.createObjectNode().put("removed", name), "removed " + name);
         }
     }

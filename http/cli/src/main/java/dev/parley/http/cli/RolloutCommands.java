@@ -159,7 +159,7 @@ final class RolloutCommands {
 
         @Override
         public void run() {
-            var answer = get(URL + "/" + Endpoint.encode(id) + "?limit=1000");
+            var answer = get(URL + "/" + Endpoint.encodeName(id) + "?limit=1000");
             StringBuilder text = new StringBuilder(line(answer.json(), true));
             for (JsonNode report : answer.json().path("reports")) {
                 text.append("\n  ").append(report.path("client").asText()).append("  ");
@@ -182,7 +182,7 @@ final class RolloutCommands {
         public void run() {
             String shown = "";
             while (true) {
-                var answer = get(URL + "/" + Endpoint.encode(id));
+                var answer = get(URL + "/" + Endpoint.encodeName(id));
                 JsonNode rollout = answer.json();
                 String line = line(rollout, false);
                 if (!line.equals(shown)) {
@@ -223,7 +223,7 @@ final class RolloutCommands {
         @Override
         public void run() {
             String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
-            var answer = ask("POST", URL + "/" + Endpoint.encode(id) + ":" + wish + query, new byte[0], Map.of());
+            var answer = ask("POST", URL + "/" + Endpoint.encodeName(id) + ":" + wish + query, new byte[0], Map.of());
             print(answer, line(answer.json(), true));
         }
     }

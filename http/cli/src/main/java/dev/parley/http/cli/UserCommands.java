@@ -159,7 +159,7 @@ final class UserCommands {
 
         @Override
         public void run() {
-            delete("/v1/access/" + what + "/" + Endpoint.encode(name));
+            delete("/v1/access/" + what + "/" + Endpoint.encodeName(name));
             tell("removed", name, "removed " + name);
         }
     }

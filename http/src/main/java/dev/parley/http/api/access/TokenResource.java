@@ -13,7 +13,6 @@ import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
@@ -84,7 +83,7 @@ public final class TokenResource implements Resource {
             String user = body.text("user").orElse(request.caller().user());
             UserFields.requireName("/user", user);
             return new AccessCommand.PutToken(
-                    secret.id(), user, secret.hash(cluster), end(request.caller(), user, body.text("ttl")));
+                    secret.id(), user, secret.hash(cluster), end(request.caller(), user, body.duration("ttl", Duration.ofSeconds(1), TTL_MAX)));
         });
         Result result =
                 request.replica().submit(WriteHeaders.of(request).submission(command, request, content), timeout);
@@ -104,8 +103,8 @@ public final class TokenResource implements Resource {
      *
      * @return when the token ends, Unix milliseconds; 0: never
      */
-    private long end(Caller caller, String user, Optional<String> ttl) {
-        long asked = ttl.map(TokenResource::ttl)
+    private long end(Caller caller, String user, Optional<Duration> ttl) {
+        long asked = ttl
                 .map(time -> environment.epochMillis().getAsLong() + time.toMillis())
                 .orElse(0L);
         long last = user.equals(caller.user()) ? caller.endsAtMillis() : 0;
@@ -119,11 +118,6 @@ public final class TokenResource implements Resource {
         return asked == 0 ? last : asked;
     }
 
-    private static Duration ttl(String text) {
-        return Durations.parse(text)
-                .filter(ttl -> ttl.compareTo(Duration.ofSeconds(1)) >= 0 && ttl.compareTo(TTL_MAX) <= 0)
-                .orElseThrow(() -> Problem.field("/ttl", "ttl must be a whole number and a unit, from 1s to 87600h."));
-    }
 
     private Answer delete(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);

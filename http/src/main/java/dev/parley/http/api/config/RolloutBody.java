@@ -1,7 +1,6 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.resource.ConfigClients;
-import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Problem;
@@ -46,12 +45,7 @@ final class RolloutBody {
         List<String> labels = object.text("labels")
                 .map(text -> ConfigClients.labels(object.pointer("labels"), text))
                 .orElse(List.of());
-        Duration length = Durations.parse(object.requiredText("for"))
-                .filter(time -> time.compareTo(Limits.STAGE_MIN) >= 0 && time.compareTo(Limits.STAGE_MAX) <= 0)
-                .orElseThrow(() -> Problem.field(
-                        object.pointer("for"),
-                        "for must be a duration from " + Durations.format(Limits.STAGE_MIN) + " to "
-                                + Durations.format(Limits.STAGE_MAX) + ", such as 10m."));
+        Duration length = object.duration("for", Limits.STAGE_MIN, Limits.STAGE_MAX).orElseThrow(() -> object.missing("for"));
         return new Stage(new Audience(percent, labels), length);
     }
 

@@ -1,5 +1,7 @@
 package dev.parley.http.api.gossip;
 
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.Problem;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
@@ -45,5 +47,10 @@ final class ChatJson {
         json.object().name("type").text(type);
         content.accept(json);
         return new String(json.end().toBytes(), java.nio.charset.StandardCharsets.UTF_8);
+    }
+
+    static Problem tooManyRooms(int max) {
+        return Problem.of(ProblemType.LIMIT_REACHED, "There are " + max + " rooms already.")
+                .with(json -> json.name("limit").text("rooms"));
     }
 }

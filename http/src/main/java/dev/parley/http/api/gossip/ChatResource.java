@@ -134,6 +134,7 @@ public final class ChatResource implements Resource {
                 json.name("durable_on").number(durableOn);
                 yield Answer.json(201, json.end()).header("Location", "/v1/chat/rooms/" + room + "/messages");
             }
+            case Chat.Result.TooManyRooms(int max) -> throw ChatJson.tooManyRooms(max);
             case Chat.Result.Refused(String why) -> throw Problem.of(ProblemType.QUEUE_FULL, why + ".");
             case Chat.Result.Unknown unknown ->
                 throw Problem.of(

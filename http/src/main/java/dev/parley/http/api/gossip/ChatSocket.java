@@ -214,6 +214,7 @@ final class ChatSocket implements WebSocketHandler {
                     json.name("stamp").number(message.id().stamp());
                     json.name("durable_on").number(durableOn);
                 }));
+            case Chat.Result.TooManyRooms(int max) -> error(ChatJson.tooManyRooms(max), frame.clientId());
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
             case Chat.Result.Unknown unknown ->
                 error(

@@ -70,10 +70,7 @@ public final class LeaseResource implements Resource {
     }
 
     private static Duration ttl(JsonObject body) {
-        return Durations.parse(body.only(List.of("ttl")).requiredText("ttl"))
-                .filter(given ->
-                        given.compareTo(Limits.LEASE_TTL_MIN) >= 0 && given.compareTo(Limits.LEASE_TTL_MAX) <= 0)
-                .orElseThrow(() -> Problem.field("/ttl", "ttl must be a whole number and a unit, 1s to 24h."));
+        return body.only(List.of("ttl")).duration("ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX).orElseThrow(() -> body.missing("ttl"));
     }
 
     private Answer keepAlive(Context ctx) {

@@ -1,7 +1,6 @@
 package dev.parley.http.api.lock;
 
 import dev.parley.http.api.resource.LeaseIds;
-import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -41,7 +40,7 @@ record LockBody(LockCommand.Acquire command, Duration patience) {
         boolean election = name.kind() == LockName.Kind.ELECTION;
         String owner = owner(body, election ? "candidate" : "owner");
         LeaseChoice lease = lease(body);
-        Duration wait = duration(body, "wait", Duration.ZERO, WAIT_MAX).orElse(Duration.ZERO);
+        Duration wait = body.duration("wait", Duration.ZERO, WAIT_MAX).orElse(Duration.ZERO);
         Share share =
                 switch (name.kind()) {
                     case LOCK -> mode(body);
@@ -75,18 +74,10 @@ record LockBody(LockCommand.Acquire command, Duration patience) {
             }
             return new LeaseChoice.Existing(LeaseIds.idOf(id));
         }
-        return new LeaseChoice.Own(duration(body, "ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX)
+        return new LeaseChoice.Own(body.duration("ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX)
                 .orElseThrow());
     }
 
-    private static Optional<Duration> duration(JsonObject body, String field, Duration min, Duration max) {
-        return body.text(field).map(text -> Durations.parse(text)
-                .filter(given -> given.compareTo(min) >= 0 && given.compareTo(max) <= 0)
-                .orElseThrow(() -> Problem.field(
-                        body.pointer(field),
-                        field + " must be a whole number and a unit, " + Durations.format(min) + " to "
-                                + Durations.format(max) + ".")));
-    }
 
     private static Share mode(JsonObject body) {
         String mode = body.text("mode").orElse("exclusive");

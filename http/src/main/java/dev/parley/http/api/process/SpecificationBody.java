@@ -47,7 +47,7 @@ final class SpecificationBody {
             "metadata");
 
     private static final Pattern TAG = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
-    private static final Pattern LABEL = Pattern.compile("[^=]{1,128}=[^=]{0,128}");
+    private static final Pattern LABEL = Pattern.compile("[^=]{1,317}=[^=]{0,128}");
     private static final String EVERY_NODE = "every-node";
     private static final String RING = "consistent-hash";
     private static final Duration TIMEOUT_MAX = Duration.ofMillis(Limits.PROCESS_MILLIS_MAX);

@@ -265,4 +265,9 @@ public final class Endpoint {
         }
         return out.toString();
     }
+
+    /** Like {@link #encode}, but slashes are escaped too. The node then reports a malformed name instead of an unknown path. */
+    public static String encodeName(String name) {
+        return encode(name).replace("/", "%2F");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.client;
 
+import dev.parley.coordination.outgoing.UrlHost;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public record NodeUrl(URI uri) {
             var uri = URI.create(url.replaceFirst("/+$", ""));
             boolean isHttp =
                     String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT).matches("https?");
-            return isHttp && uri.getHost() != null ? Optional.of(new NodeUrl(uri)) : Optional.empty();
+            return isHttp && UrlHost.of(uri).isPresent() ? Optional.of(new NodeUrl(uri)) : Optional.empty();
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }

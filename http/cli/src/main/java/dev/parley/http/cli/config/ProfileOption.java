@@ -26,7 +26,7 @@ public final class ProfileOption {
     }
 
     static String target(String application, String profiles, String form) {
-        return "/v1/config-apps/" + Endpoint.encode(application) + "?as=" + Endpoint.encode(form)
+        return "/v1/config-apps/" + Endpoint.encodeName(application) + "?as=" + Endpoint.encode(form)
                 + (profiles.isEmpty() ? "" : "&profiles=" + Endpoint.encode(profiles));
     }
 }

@@ -140,7 +140,7 @@ final class ConfigFeed implements AutoCloseable {
     }
 
     private String path() {
-        return "/v1/config-apps/" + Endpoint.encode(options.application()) + "?as=layers&secrets=open&profiles="
+        return "/v1/config-apps/" + Endpoint.encodeName(options.application()) + "?as=layers&secrets=open&profiles="
                 + Endpoint.encode(String.join(",", options.profiles())) + "&client="
                 + Endpoint.encode(options.client());
     }

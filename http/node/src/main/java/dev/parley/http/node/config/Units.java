@@ -1,5 +1,6 @@
 package dev.parley.http.node.config;
 
+import java.util.Map;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -7,12 +8,24 @@ import java.util.regex.Pattern;
 
 /** Durations and sizes as people write them: a whole number and a unit, never a bare number. */
 public final class Units {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})(ms|s|m|h)");
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(B|KiB|MiB|GiB)");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,15})(ms|s|m|h|d)");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,15})([A-Za-z]+)");
+    private static final Map<String, Long> BYTES_PER_UNIT = Map.of(
+            "B", 1L,
+            "kB", 1_000L,
+            "KB", 1_000L,
+            "MB", 1_000_000L,
+            "GB", 1_000_000_000L,
+            "TB", 1_000_000_000_000L,
+            "KiB", 1L << 10,
+            "MiB", 1L << 20,
+            "GiB", 1L << 30,
+            "TiB", 1L << 40);
+    private static final int DAYS_MAX = 36_500;
 
     private Units() {}
 
-    /** {@code 500ms}, {@code 30s}, {@code 5m}, {@code 1h}; empty when it is not one, or above 100 years. */
+    /** {@code 500ms}, {@code 30s}, {@code 5m}, {@code 1h}, {@code 7d}; empty when it is not one, or above 100 years. */
     public static Optional<Duration> duration(String text) {
         Matcher parts = DURATION.matcher(text);
         if (!parts.matches()) {
@@ -24,26 +37,21 @@ public final class Units {
                     case "ms" -> Duration.ofMillis(count);
                     case "s" -> Duration.ofSeconds(count);
                     case "m" -> Duration.ofMinutes(count);
-                    default -> Duration.ofHours(count);
+                    case "h" -> Duration.ofHours(count);
+ default -> Duration.ofDays(Math.min(count, DAYS_MAX + 1));
                 };
-        return duration.toDays() > 36_500 ? Optional.empty() : Optional.of(duration);
+        return duration.toDays() > DAYS_MAX ? Optional.empty() : Optional.of(duration);
     }
 
-    /** {@code 512B}, {@code 64KiB}, {@code 64MiB}, {@code 1GiB}; empty when it is not one, or 2^53 and more. */
+    /** {@code 512B}, {@code 64KiB}, {@code 64MiB}, {@code 1GiB}, or decimal as in {@code 1GB}; empty when it is not one, or 2^53 and more. */
     public static Optional<Long> bytes(String text) {
         Matcher parts = SIZE.matcher(text);
-        if (!parts.matches()) {
+        Long unit = parts.matches() ? BYTES_PER_UNIT.get(parts.group(2)) : null;
+        if (unit == null) {
             return Optional.empty();
         }
-        int shift =
-                switch (parts.group(2)) {
-                    case "B" -> 0;
-                    case "KiB" -> 10;
-                    case "MiB" -> 20;
-                    default -> 30;
-                };
         long count = Long.parseLong(parts.group(1));
-        return count > (1L << 53) >> shift ? Optional.empty() : Optional.of(count << shift);
+        return count > (1L << 53) / unit ? Optional.empty() : Optional.of(count * unit);
     }
 
     /** The shortest whole form: {@code 90s}, {@code 2m}. */

@@ -24,7 +24,7 @@ final class UnitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"64", "64MB", "64mib", "-1B", "999999999999999GiB"})
+    @ValueSource(strings = {"64", "64Mb", "64mib", "-1B", "999999999999999GiB"})
     void anythingElseIsNoSize(String text) {
         assertEquals(Optional.empty(), Units.bytes(text));
     }
@@ -37,5 +37,14 @@ final class UnitsTest {
         for (String text : new String[] {"512B", "64KiB", "64MiB", "1GiB"}) {
             assertEquals(text, Units.formatBytes(Units.bytes(text).orElseThrow()));
         }
+    }
+
+    @Test
+    void daysAndDecimalSizesAreRead() {
+        assertEquals(Optional.of(Duration.ofDays(30)), Units.duration("30d"));
+        assertEquals(Optional.empty(), Units.duration("999999999999999d"));
+        assertEquals(Optional.of(1_000_000_000L), Units.bytes("1GB"));
+        assertEquals(Optional.of(64_000L), Units.bytes("64kB"));
+        assertEquals(Optional.of(2L << 40), Units.bytes("2TiB"));
     }
 }
