@@ -1,6 +1,5 @@
 package dev.parley.coordination.config;
 
-import dev.parley.store.data.MemoryBudget;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.InputFormat;
@@ -21,6 +20,7 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.view.ConfigSchemas;
 import dev.parley.store.view.ConfigSchemas.Schema;
 import java.util.ArrayList;
@@ -41,6 +41,7 @@ public final class ConfigChecker {
 
     /** A compiled schema takes about sixteen times the size of its text. */
     private static final long COMPILED_TEXT_BYTES_MAX = MemoryBudget.COMPILED_SCHEMAS.bytes() / 16;
+
     private static final int FAULTS_MAX = 100;
 
     /** As the library has it by default, but for the expressions. So {@code nullable} means what it means in OpenAPI. */

@@ -18,7 +18,7 @@ public record HookTarget(String host, int port) {
             URI uri = new URI(url);
             boolean secure = "https".equalsIgnoreCase(uri.getScheme());
             boolean web = secure || "http".equalsIgnoreCase(uri.getScheme());
-            if (!web ||  uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
+            if (!web || uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
                 return Optional.empty();
             }
             return UrlHost.of(uri)

@@ -77,7 +77,10 @@ public final class OutgoingPost implements AutoCloseable {
     public OutgoingAnswer send(URI url, String sender, Map<String, String> headers, byte[] body, Patience patience)
             throws IOException, TimeoutException, InterruptedException {
         HttpClient http = client();
+        UrlHost host = UrlHost.of(url).orElseThrow(() -> new IOException("the URL has no host"));
         Request request = http.newRequest(URI.create(url.toASCIIString()))
+                .host(host.name())
+                .port(host.port())
                 .method(HttpMethod.POST)
                 .body(new BytesRequestContent("application/json", body))
                 .headers(fields -> {

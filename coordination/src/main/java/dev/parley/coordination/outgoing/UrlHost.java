@@ -21,10 +21,12 @@ public record UrlHost(String name, int port) {
         if (url.getHost() != null) {
             return Optional.of(new UrlHost(url.getHost(), url.getPort() >= 0 ? url.getPort() : defaultPort));
         }
-        Matcher parts = AUTHORITY.matcher(Optional.ofNullable(url.getRawAuthority()).orElse(""));
+        Matcher parts =
+                AUTHORITY.matcher(Optional.ofNullable(url.getRawAuthority()).orElse(""));
         if (!parts.matches()) {
             return Optional.empty();
         }
-        return Optional.of(new UrlHost(parts.group(1), parts.group(2) == null ? defaultPort : Integer.parseInt(parts.group(2))));
+        return Optional.of(
+                new UrlHost(parts.group(1), parts.group(2) == null ? defaultPort : Integer.parseInt(parts.group(2))));
     }
 }

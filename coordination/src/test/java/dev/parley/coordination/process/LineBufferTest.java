@@ -1,10 +1,10 @@
 package dev.parley.coordination.process;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import dev.parley.store.data.MemoryAccount;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.process.ProcessHost.LogLine;
+import dev.parley.store.data.MemoryAccount;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,8 +62,12 @@ class LineBufferTest {
             }
         }
 
-        assertEquals(List.of(1L, 2L, 3L, 4L), first.take().stream().map(LogLine::number).toList());
-        assertEquals(List.of("parley", "out"), second.take().stream().map(LogLine::stream).toList());
+        assertEquals(
+                List.of(1L, 2L, 3L, 4L),
+                first.take().stream().map(LogLine::number).toList());
+        assertEquals(
+                List.of("parley", "out"),
+                second.take().stream().map(LogLine::stream).toList());
         assertTrue(shared.take(10_000), "taking the lines releases their memory");
     }
 }

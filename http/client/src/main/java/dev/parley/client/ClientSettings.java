@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 public final class ClientSettings {
     private static final String ENDPOINT_DEFAULT = "http://127.0.0.1:7070";
     private static final Pattern SCHEME = Pattern.compile("^[A-Za-z]+://.*");
-    private static final Pattern LABEL = Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}/)?[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+    private static final Pattern LABEL =
+            Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}/)?[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
     private final List<URI> endpoints;

@@ -1,6 +1,5 @@
 package dev.parley.http.etcd;
 
-import dev.parley.store.data.MemoryBudget;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.parley.http.etcd.message.Event;
@@ -9,6 +8,7 @@ import dev.parley.http.etcd.message.KeyValue;
 import dev.parley.http.message.HeapShare;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Version;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.watch.Watch;

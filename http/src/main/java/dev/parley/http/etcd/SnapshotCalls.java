@@ -1,6 +1,5 @@
 package dev.parley.http.etcd;
 
-import dev.parley.http.message.DownloadSlots;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.parley.http.etcd.EtcdFailure.Code;
@@ -8,6 +7,7 @@ import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.SnapshotResponse;
 import dev.parley.http.etcd.snapshot.ScratchFile;
 import dev.parley.http.etcd.snapshot.SnapshotWriter;
+import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.message.Request;
 import dev.parley.store.storage.FullDiskWait;
 import dev.parley.store.storage.StateView;
@@ -18,7 +18,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 

@@ -85,7 +85,6 @@ public final class HeapShare {
                 client.restartClock();
                 holders.add(this);
             }
-            
         }
 
         /** Whether so many bytes could be taken now, so that what would be refused in the end can stop early. Stalled clients give way. */
@@ -176,7 +175,9 @@ public final class HeapShare {
     /** Aborts no more requests than necessary, and returns whether the bytes are free afterwards. */
     private boolean evictStalled(long wanted, Part requester) {
         for (Part holder : holders) {
-            if (holder != requester && holder.bytes.get() > 0 && holder.client.stalledFor().compareTo(STALLED_AFTER) >= 0) {
+            if (holder != requester
+                    && holder.bytes.get() > 0
+                    && holder.client.stalledFor().compareTo(STALLED_AFTER) >= 0) {
                 holder.close();
                 holder.client.disconnect();
                 if (isFree(wanted)) {

@@ -1,11 +1,11 @@
 package dev.parley.http.message;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.Nearest;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.WholeNumber;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -138,12 +138,15 @@ public final class JsonObject {
                     case OBJECT -> "an object";
                     default -> "";
                 };
-        return actual.isEmpty() ? " must be a string of well-formed Unicode." : " must be a string, not " + actual + ".";
+        return actual.isEmpty()
+                ? " must be a string of well-formed Unicode."
+                : " must be a string, not " + actual + ".";
     }
 
     /** A duration of {@code min} to {@code max}. */
     public Optional<Duration> duration(String field, Duration min, Duration max) {
-        return Optional.ofNullable(node.get(field)).map(value -> Durations.parse(value.isTextual() ? value.textValue() : "")
+        return Optional.ofNullable(node.get(field)).map(value -> Durations.parse(
+                        value.isTextual() ? value.textValue() : "")
                 .filter(given -> given.compareTo(min) >= 0 && given.compareTo(max) <= 0)
                 .orElseThrow(() -> Problem.field(
                         pointer(field),
@@ -245,8 +248,7 @@ public final class JsonObject {
         List<String> texts = new ArrayList<>(list.size());
         for (JsonNode element : list) {
             if (!element.isTextual()) {
-                throw Problem.field(
-                        pointer(field) + "/" + texts.size(), "This" + stringRule(element));
+                throw Problem.field(pointer(field) + "/" + texts.size(), "This" + stringRule(element));
             }
             texts.add(element.textValue());
         }

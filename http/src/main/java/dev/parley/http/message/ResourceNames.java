@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 public final class ResourceNames {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
-    private static final String RULE = "A name is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.";
+    private static final String RULE =
+            "A name is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.";
 
     private ResourceNames() {}
 
@@ -18,8 +19,7 @@ public final class ResourceNames {
         }
         String name = Percent.ofPath(raw).map(bytes -> Bytes.wrap(bytes).utf8()).orElse("");
         if (!isName(name)) {
-            throw Problem.of(
-                    ProblemType.MALFORMED_PATH, RULE);
+            throw Problem.of(ProblemType.MALFORMED_PATH, RULE);
         }
         return name;
     }

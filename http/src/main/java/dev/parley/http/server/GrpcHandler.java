@@ -76,13 +76,15 @@ final class GrpcHandler extends Handler.Abstract {
                         Request.getRemoteAddr(request),
                         request.getMethod(),
                         api.node().environment().requestIds().get()));
-        GrpcExchange exchange = new GrpcExchange(progress.observedRequest(), progress.observed(response), part, api.node(), (status, waited) -> {
-            boolean isWritten = trail.answered(status);
-            meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waited);
-            if (!isWritten && status == HttpStatus.OK_200) {
-                throw EtcdFailure.of(Code.UNKNOWN, "the audit log cannot be written; the call may have been done");
-            }
-        });
+        GrpcExchange exchange = new GrpcExchange(
+                progress.observedRequest(), progress.observed(response), part, api.node(), (status, waited) -> {
+                    boolean isWritten = trail.answered(status);
+                    meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waited);
+                    if (!isWritten && status == HttpStatus.OK_200) {
+                        throw EtcdFailure.of(
+                                Code.UNKNOWN, "the audit log cannot be written; the call may have been done");
+                    }
+                });
         Callback end = Callback.from(callback, part::close);
         try {
             EtcdCall known =

@@ -68,7 +68,9 @@ final class GrpcProgress implements ClientProgress {
         var stalled = new TimeoutException("the client stalled while other requests needed its memory");
         if (writing) {
             // A reset would queue behind the blocked write if the client has stopped reading from the whole connection.
-            ClientEndPoint.of(request).filter(ClientEndPoint::isWriteBlocked).ifPresent(connection -> connection.close(stalled));
+            ClientEndPoint.of(request)
+                    .filter(ClientEndPoint::isWriteBlocked)
+                    .ifPresent(connection -> connection.close(stalled));
         }
         request.fail(stalled);
     }

@@ -32,7 +32,8 @@ final class ResponseBody extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         // The whole array stays in memory during the write, and its writer usually has another buffer of that size.
-        long counted = length > HeapShare.UNCOUNTED_BYTES ? (long) bytes.length + Math.min(length, NEVER_REFUSED_BYTES) : 0;
+        long counted =
+                length > HeapShare.UNCOUNTED_BYTES ? (long) bytes.length + Math.min(length, NEVER_REFUSED_BYTES) : 0;
         if (length <= NEVER_REFUSED_BYTES) {
             heap.takeUnchecked(counted);
         } else if (!heap.take(counted)) {

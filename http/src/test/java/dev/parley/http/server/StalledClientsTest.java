@@ -70,7 +70,9 @@ class StalledClientsTest {
     @Test
     void aGrpcCallThatReadsNothingGivesWay() throws IOException {
         assertEquals(201, server.put("/v1/kv/large", VALUE.substring(200_000)).status());
-        var range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("large")).build();
+        var range = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("large"))
+                .build();
         send(GrpcClient.rawCall("/etcdserverpb.KV/Range", range, 1_000));
         clients.getFirst().getInputStream().readNBytes(1_000); // the response has begun
         awaitLargePut(503, () -> {});

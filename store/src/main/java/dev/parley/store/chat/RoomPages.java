@@ -1,9 +1,9 @@
 package dev.parley.store.chat;
 
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Reads the history of a room as it was at one moment. Pure, but for where the messages lie. Not thread-safe. */
 public final class RoomPages {

@@ -1,8 +1,8 @@
 package dev.parley.store.replica;
 
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.replica.Interest.Notice.Kind;
 import java.util.ArrayDeque;

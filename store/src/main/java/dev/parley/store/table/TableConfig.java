@@ -25,8 +25,8 @@ public record TableConfig(
         int mergeWidth,
         int tablesMax,
         long reserveBytes) {
-    public static final TableConfig DEFAULT =
-            new TableConfig(16 << 20, Duration.ofSeconds(5), 10_000, MemoryBudget.MEMTABLES.bytes(), 2048, 4, 24, 256 << 20);
+    public static final TableConfig DEFAULT = new TableConfig(
+            16 << 20, Duration.ofSeconds(5), 10_000, MemoryBudget.MEMTABLES.bytes(), 2048, 4, 24, 256 << 20);
 
     /** Eight entries with the longest keys and this must fit a page. */
     private static final int SPILL_BYTES_MAX = 4096;

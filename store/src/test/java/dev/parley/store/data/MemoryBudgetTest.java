@@ -22,7 +22,9 @@ class MemoryBudgetTest {
         assertTrue(flags.find(), "the launcher sets the default heap");
         long heap = (Long.parseLong(flags.group(1)) << 20) - (Long.parseLong(flags.group(2)) << 20) / SURVIVOR_FRACTION;
 
-        long sum = Arrays.stream(MemoryBudget.values()).mapToLong(limit -> limit.bytes(heap)).sum();
+        long sum = Arrays.stream(MemoryBudget.values())
+                .mapToLong(limit -> limit.bytes(heap))
+                .sum();
 
         assertTrue(sum < heap, () -> "the limits add up to " + (sum >> 20) + " MiB, but the heap has " + (heap >> 20));
     }

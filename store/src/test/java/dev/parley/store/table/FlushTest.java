@@ -110,9 +110,9 @@ final class FlushTest {
         }))) {
             put(store, 1, 10_000);
             store.maintain(0);
-            put(store, 2, 15_000);
+            put(store, 2, 1_000);
             store.maintain(0);
-            put(store, 3, 15_000);
+            put(store, 3, 11_000); // each memtable alone is within the limit
             CountDownLatch maintained = new CountDownLatch(1);
             Thread owner = Thread.ofPlatform().start(() -> {
                 store.maintain(0);

@@ -1,13 +1,13 @@
 package dev.parley.coordination.gossip.channel;
 
-import dev.parley.coordination.gossip.RetentionLimit;
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
+import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

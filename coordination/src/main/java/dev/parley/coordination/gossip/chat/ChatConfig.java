@@ -1,7 +1,7 @@
 package dev.parley.coordination.gossip.chat;
 
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.chat.RoomRetention;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.table.TableConfig;
 import java.time.Duration;
 
@@ -18,7 +18,7 @@ public record ChatConfig(RoomRetention retention, Duration patience, TableConfig
             Duration.ofSeconds(10),
             TableConfig.DEFAULT
                     .withFlushBytes(MemoryBudget.CHAT_MEMTABLES.bytes() / 3)
-.withMemtableBytesMax(MemoryBudget.CHAT_MEMTABLES.bytes())
+                    .withMemtableBytesMax(MemoryBudget.CHAT_MEMTABLES.bytes())
                     .withFlushInterval(Duration.ofSeconds(30))
                     .withFlushLogEntries(50_000)
                     .withMerging(4, 12));

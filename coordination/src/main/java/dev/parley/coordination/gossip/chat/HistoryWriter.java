@@ -1,10 +1,10 @@
 package dev.parley.coordination.gossip.chat;
 
-import dev.parley.store.data.MemoryAccount;
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.chat.ChatEntry;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatMessage;
+import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.storage.FullDiskWait;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.parley.coordination.gossip.chat;
 
-import java.util.function.LongConsumer;
 import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /**
  * One room at this node: its history, and what came lately in the order in which it came, for those who follow. Only the
@@ -32,6 +32,7 @@ final class Room implements RetentionLimit.Buffer {
 
     /** This many messages of the largest size fit into {@link #MISSED_BYTES_MAX}. */
     private static final int MISSED_ALWAYS_FITTING = 250;
+
     private static final int AUTHORS_OF_CHEAP_POSITION = 8;
     private static final int POSITION_EVERY = 16;
 
@@ -73,7 +74,8 @@ final class Room implements RetentionLimit.Buffer {
     /** It is on the disk; from here on it is seen. @return whether it is new here */
     boolean arrive(ChatMessage message, Optional<Object> origin) {
         Optional<Arrival> arrival = add(message, origin);
-        arrival.ifPresent(added -> onRetained.accept(added.bytes())); // outside the lock, because it may lock other rooms
+        arrival.ifPresent(
+                added -> onRetained.accept(added.bytes())); // outside the lock, because it may lock other rooms
         return arrival.isPresent();
     }
 
@@ -239,7 +241,6 @@ final class Room implements RetentionLimit.Buffer {
 
     private Chat.Start start(Optional<ChatPosition> after, int lastMax, int missedMax) {
         return read(frozen -> {
-            
             Chat.Page page = after.map(from -> missed(frozen.pages(), from, missedMax))
                     .orElseGet(() -> page(frozen.pages(), new Chat.Reading.Last(), lastMax));
             String position = page.more() && after.isPresent()

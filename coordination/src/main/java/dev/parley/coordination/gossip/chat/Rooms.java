@@ -1,10 +1,10 @@
 package dev.parley.coordination.gossip.chat;
 
 import dev.parley.coordination.gossip.RetentionLimit;
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
+import dev.parley.store.data.MemoryBudget;
 import java.lang.ref.WeakReference;
 import java.util.Collection;
 import java.util.HashMap;

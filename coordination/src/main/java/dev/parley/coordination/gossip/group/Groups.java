@@ -1,12 +1,12 @@
 package dev.parley.coordination.gossip.group;
 
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
 import dev.parley.coordination.gossip.Priority;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

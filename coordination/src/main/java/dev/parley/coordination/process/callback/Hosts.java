@@ -1,7 +1,7 @@
 package dev.parley.coordination.process.callback;
 
-import dev.parley.coordination.outgoing.UrlHost;
 import dev.parley.coordination.outgoing.AddressRule;
+import dev.parley.coordination.outgoing.UrlHost;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param allowed {@code host}, any port, or {@code host:port}; names as they are written, none is looked up
  */
 public record Hosts(List<String> allowed) {
-    
 
     public Hosts {
         allowed = List.copyOf(allowed);
@@ -34,14 +33,10 @@ public record Hosts(List<String> allowed) {
         String host = target.name();
         int port = target.port();
         boolean may = allowed.stream()
-                .anyMatch(each ->
-                        each.equalsIgnoreCase(host) || each.equalsIgnoreCase(host + ":" + port));
+                .anyMatch(each -> each.equalsIgnoreCase(host) || each.equalsIgnoreCase(host + ":" + port));
         if (!may) {
-            return Optional.of(
-                    "must be on a host that this node's configuration allows, was " + host + ":" + port);
+            return Optional.of("must be on a host that this node's configuration allows, was " + host + ":" + port);
         }
-        return AddressRule.isNeverCalled(host)
-                ? Optional.of("must not be link-local, was " + host)
-                : Optional.empty();
+        return AddressRule.isNeverCalled(host) ? Optional.of("must not be link-local, was " + host) : Optional.empty();
     }
 }

@@ -70,10 +70,11 @@ final class Instance {
 
     /** Kills the process from the calling thread, after a {@link #stop}. On a busy node, the instance's own thread may be late. */
     void killNow() {
-        current.filter(running -> !running.exit().toCompletableFuture().isDone()).ifPresent(running -> {
-            killed = true;
-            sendKill(running);
-        });
+        current.filter(running -> !running.exit().toCompletableFuture().isDone())
+                .ifPresent(running -> {
+                    killed = true;
+                    sendKill(running);
+                });
     }
 
     /** How one life of it ended. */
@@ -269,8 +270,7 @@ final class Instance {
 
     /** Until the stop that was asked for must have happened. */
     private long leftNanos() {
-        return stopAtNanos.get().orElseThrow()
-                - around.nanos().getAsLong();
+        return stopAtNanos.get().orElseThrow() - around.nanos().getAsLong();
     }
 
     /** Ends early for a stop. */

@@ -1,11 +1,11 @@
 package dev.parley.coordination.process.host;
 
-import dev.parley.store.data.MemoryAccount;
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.LineBuffer;
 import dev.parley.coordination.process.ProcessHost.LogLine;
 import dev.parley.coordination.process.ProcessHost.LogListener;
+import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Texts;
 import java.time.Duration;
 import java.util.ArrayList;

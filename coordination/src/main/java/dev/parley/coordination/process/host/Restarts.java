@@ -19,7 +19,8 @@ import java.util.List;
  * @param streak restarts since the instance last ran for a while
  * @param startNanos when the latest restart was due; meaningless before the first one
  */
-public record Restarts(RestartPolicy policy, Intensity limit, List<Long> recentNanos, int total, int streak, long startNanos) {
+public record Restarts(
+        RestartPolicy policy, Intensity limit, List<Long> recentNanos, int total, int streak, long startNanos) {
     /** A run of this length, or of the limit's window if that is longer, ends a streak. */
     static final Duration STABLE_AFTER = Duration.ofSeconds(10);
 
@@ -67,11 +68,13 @@ public record Restarts(RestartPolicy policy, Intensity limit, List<Long> recentN
                             : reason + "; and it had been restarted " + limit.restarts() + " times within "
                                     + limit.within().toMillis() + " ms");
         }
-        boolean wasStable = nowNanos - startNanos >= Math.max(STABLE_AFTER.toNanos(), limit.within().toNanos());
+        boolean wasStable = nowNanos - startNanos
+                >= Math.max(STABLE_AFTER.toNanos(), limit.within().toNanos());
         int before = wasStable ? 0 : streak;
         Duration pause = pause(before, before <= within.size());
         within.add(nowNanos);
-        return new Next.Again(pause, new Restarts(policy, limit, within, total + 1, before + 1, nowNanos + pause.toNanos()));
+        return new Next.Again(
+                pause, new Restarts(policy, limit, within, total + 1, before + 1, nowNanos + pause.toNanos()));
     }
 
     private Duration pause(int before, boolean limitInReach) {

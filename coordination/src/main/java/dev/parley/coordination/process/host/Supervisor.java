@@ -120,7 +120,9 @@ public final class Supervisor implements ProcessHost {
                 .map(instance -> instance.stop(asked).toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
         CompletableFuture<Void> stopped = CompletableFuture.allOf(stops);
-        stopped.copy().completeOnTimeout(null, asked.toNanos(), TimeUnit.NANOSECONDS).join();
+        stopped.copy()
+                .completeOnTimeout(null, asked.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
         if (!stopped.isDone()) {
             // The kills go out on time, whatever the load. Only the wait for their effect stretches on a busy node.
             instances.values().stream().filter(Instance::isStopping).forEach(Instance::killNow);

@@ -1,7 +1,7 @@
 package dev.parley.coordination.zookeeper.log;
 
-import dev.parley.store.data.MemoryBudget;
 import dev.parley.coordination.zookeeper.server.CommittedTree.Look;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;

@@ -2,11 +2,13 @@ package dev.parley.coordination.gossip.channel;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshTrio;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.MemoryBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,5 +124,24 @@ class ChannelsTest {
         assertEquals(
                 false, channels.get("n1").publish("one-more", Bytes.utf8("1")).isPresent());
         assertEquals(true, channels.get("n1").publish("t5", Bytes.utf8("2")).isPresent());
+    }
+
+    @Test
+    void allChannelsTogetherStayWithinOneLimit() {
+        Channels node = channels.get("n1");
+        Bytes large = Bytes.wrap(new byte[Channels.DATA_BYTES_MAX]);
+        node.publish("quiet", Bytes.utf8("1"));
+        List<String> busy = List.of("a", "b", "c", "d");
+        for (int i = 0; i < 100; i++) {
+            busy.forEach(name -> node.publish(name, large));
+        }
+
+        long kept = busy.stream()
+                .mapToLong(name ->
+                        node.read(name, Position.START, 1_000).messages().size())
+                .sum();
+
+        assertTrue(kept * large.size() <= MemoryBudget.CHANNELS.bytes(), kept + " messages are kept");
+        assertEquals(1, node.read("quiet", Position.START, 10).messages().size());
     }
 }

@@ -119,7 +119,8 @@ class RestartsTest {
 
     @Test
     void crashesTooSlowForTheLimitGetEverLongerPauses() {
-        for (Intensity limit : List.of(new Intensity(5, Duration.ofSeconds(10)), new Intensity(1, Duration.ofSeconds(1)))) {
+        for (Intensity limit :
+                List.of(new Intensity(5, Duration.ofSeconds(10)), new Intensity(1, Duration.ofSeconds(1)))) {
             Restarts restarts = Restarts.none(RestartPolicy.PERMANENT, limit);
             List<Duration> pauses = new ArrayList<>();
             long now = 0;
@@ -132,8 +133,11 @@ class RestartsTest {
 
             assertEquals(pauses.stream().sorted().toList(), pauses);
             assertEquals(Restarts.LONGEST_PAUSE, pauses.getLast());
-            Next afterAStableRun = restarts.ended(CRASH, now + Duration.ofMinutes(1).toNanos());
-            assertEquals(Restarts.FIRST_PAUSE, assertInstanceOf(Next.Again.class, afterAStableRun).pause());
+            Next afterAStableRun =
+                    restarts.ended(CRASH, now + Duration.ofMinutes(1).toNanos());
+            assertEquals(
+                    Restarts.FIRST_PAUSE,
+                    assertInstanceOf(Next.Again.class, afterAStableRun).pause());
         }
     }
 

@@ -1,9 +1,5 @@
 package dev.parley.coordination.process.host;
 
-import java.util.function.LongSupplier;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,6 +36,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -238,7 +238,8 @@ class SupervisorTest {
         AtomicReference<Optional<ScriptedProcess>> slow = new AtomicReference<>(Optional.empty());
         AtomicInteger readingsSinceKill = new AtomicInteger();
         AtomicLong now = new AtomicLong();
-        // The node stands still for a minute between any two readings of its clock. The process needs a few turns to exit.
+        // The node stands still for a minute between any two readings of its clock. The process needs a few turns to
+        // exit.
         LongSupplier starvedClock = () -> {
             slow.get()
                     .filter(process -> process.killed && readingsSinceKill.incrementAndGet() > 10)

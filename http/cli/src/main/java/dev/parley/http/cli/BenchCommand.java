@@ -1,5 +1,6 @@
 package dev.parley.http.cli;
 
+import dev.parley.coordination.outgoing.UrlHost;
 import dev.parley.http.Nearest;
 import dev.parley.http.cli.bench.Bench;
 import dev.parley.http.cli.bench.BenchAccess;
@@ -291,15 +292,12 @@ final class BenchCommand extends PrintingCommand {
         URI uri = NodeUrl.parse(url)
                 .map(NodeUrl::uri)
                 .orElseThrow(() -> wrong("--target must be a URL such as " + NodeUrl.DEFAULT + ", was " + url));
-        var address = new InetSocketAddress(uri.getHost(), port(uri));
+        UrlHost host = UrlHost.of(uri).orElseThrow();
+        var address = new InetSocketAddress(host.name(), host.port());
         if (address.isUnresolved()) {
             throw new CommandFailure(ExitCode.UNAVAILABLE, "no host is known by the name in " + url);
         }
         return address;
-    }
-
-    private static int port(URI uri) {
-        return uri.getPort() >= 0 ? uri.getPort() : "https".equalsIgnoreCase(uri.getScheme()) ? 443 : 80;
     }
 
     private ParameterException wrong(String sentence) {

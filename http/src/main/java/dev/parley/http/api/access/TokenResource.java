@@ -83,7 +83,10 @@ public final class TokenResource implements Resource {
             String user = body.text("user").orElse(request.caller().user());
             UserFields.requireName("/user", user);
             return new AccessCommand.PutToken(
-                    secret.id(), user, secret.hash(cluster), end(request.caller(), user, body.duration("ttl", Duration.ofSeconds(1), TTL_MAX)));
+                    secret.id(),
+                    user,
+                    secret.hash(cluster),
+                    end(request.caller(), user, body.duration("ttl", Duration.ofSeconds(1), TTL_MAX)));
         });
         Result result =
                 request.replica().submit(WriteHeaders.of(request).submission(command, request, content), timeout);
@@ -104,8 +107,7 @@ public final class TokenResource implements Resource {
      * @return when the token ends, Unix milliseconds; 0: never
      */
     private long end(Caller caller, String user, Optional<Duration> ttl) {
-        long asked = ttl
-                .map(time -> environment.epochMillis().getAsLong() + time.toMillis())
+        long asked = ttl.map(time -> environment.epochMillis().getAsLong() + time.toMillis())
                 .orElse(0L);
         long last = user.equals(caller.user()) ? caller.endsAtMillis() : 0;
         if (last != 0 && asked > last) {
@@ -117,7 +119,6 @@ public final class TokenResource implements Resource {
         }
         return asked == 0 ? last : asked;
     }
-
 
     private Answer delete(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);

@@ -45,7 +45,8 @@ final class RolloutBody {
         List<String> labels = object.text("labels")
                 .map(text -> ConfigClients.labels(object.pointer("labels"), text))
                 .orElse(List.of());
-        Duration length = object.duration("for", Limits.STAGE_MIN, Limits.STAGE_MAX).orElseThrow(() -> object.missing("for"));
+        Duration length =
+                object.duration("for", Limits.STAGE_MIN, Limits.STAGE_MAX).orElseThrow(() -> object.missing("for"));
         return new Stage(new Audience(percent, labels), length);
     }
 

@@ -1,9 +1,9 @@
 package dev.parley.http.api.gossip;
 
-import dev.parley.http.message.ProblemType;
-import dev.parley.http.message.Problem;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Times;
 import dev.parley.store.chat.ChatMessage;
 import java.util.List;

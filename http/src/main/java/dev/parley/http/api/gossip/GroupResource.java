@@ -1,6 +1,5 @@
 package dev.parley.http.api.gossip;
 
-import dev.parley.store.data.MemoryAccount;
 import dev.parley.coordination.gossip.group.GroupEvent;
 import dev.parley.coordination.gossip.group.GroupMember;
 import dev.parley.coordination.gossip.group.Groups;
@@ -23,6 +22,7 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.MemoryAccount;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Ownership;
@@ -226,7 +226,9 @@ public final class GroupResource implements Resource {
 
         /** Small events are bounded by their number, and must not be lost because large requests fill the heap. */
         private static int largeBytes(GroupEvent event) {
-            return event instanceof GroupEvent.Message message && message.data().size() > 256 ? message.data().size() : 0;
+            return event instanceof GroupEvent.Message message && message.data().size() > 256
+                    ? message.data().size()
+                    : 0;
         }
 
         private GroupEvent poll(Duration patience) throws IOException {

@@ -70,7 +70,9 @@ public final class LeaseResource implements Resource {
     }
 
     private static Duration ttl(JsonObject body) {
-        return body.only(List.of("ttl")).duration("ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX).orElseThrow(() -> body.missing("ttl"));
+        return body.only(List.of("ttl"))
+                .duration("ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX)
+                .orElseThrow(() -> body.missing("ttl"));
     }
 
     private Answer keepAlive(Context ctx) {

@@ -11,7 +11,6 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.LockName;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Reads what somebody asks of a lock from JSON.
@@ -74,10 +73,9 @@ record LockBody(LockCommand.Acquire command, Duration patience) {
             }
             return new LeaseChoice.Existing(LeaseIds.idOf(id));
         }
-        return new LeaseChoice.Own(body.duration("ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX)
-                .orElseThrow());
+        return new LeaseChoice.Own(
+                body.duration("ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX).orElseThrow());
     }
-
 
     private static Share mode(JsonObject body) {
         String mode = body.text("mode").orElse("exclusive");

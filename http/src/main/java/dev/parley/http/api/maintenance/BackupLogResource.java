@@ -1,7 +1,5 @@
 package dev.parley.http.api.maintenance;
 
-import dev.parley.store.data.MemoryBudget;
-import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
@@ -12,6 +10,7 @@ import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
+import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
@@ -19,13 +18,13 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.backup.continuous.LogPageCodec;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.log.LogTail;
 import dev.parley.store.replica.Replica;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-
 
 /**
  * {@code /v1/backup/log}: the log entries that this node applied after an index, for a continuous backup.
@@ -67,7 +66,8 @@ final class BackupLogResource implements Resource {
         tail.reserve(TAIL_BYTES);
         LogPage page = tail.read(after, PAGE_BYTES);
         DownloadSlots.Slot slot = pages.tryAcquire(request.heap().client())
-                .orElseThrow(() -> Problem.of(ProblemType.QUEUE_FULL, "Too many continuous backups are reading from this node."));
+                .orElseThrow(() ->
+                        Problem.of(ProblemType.QUEUE_FULL, "Too many continuous backups are reading from this node."));
         return answer.stream(
                 "application/octet-stream",
                 new PageBody(page.last() >= applied ? page.completeUntil(askedAtMillis - 1) : page, slot));

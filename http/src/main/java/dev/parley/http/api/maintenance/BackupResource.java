@@ -1,6 +1,5 @@
 package dev.parley.http.api.maintenance;
 
-import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.api.resource.OpenRead;
@@ -10,6 +9,7 @@ import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
+import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-
 import java.util.stream.Stream;
 
 /** {@code /v1/backup}: the state of this moment as one archive, while reads and writes go on. One at a time in the cluster. */

@@ -1,6 +1,5 @@
 package dev.parley.http.api.process;
 
-import dev.parley.store.data.MemoryAccount;
 import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.process.LineBuffer;
 import dev.parley.coordination.process.ProcessHost;
@@ -24,6 +23,7 @@ import dev.parley.http.message.RequestIds;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.data.MemoryAccount;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
@@ -101,7 +101,8 @@ public final class ProcessLogs implements Resource {
                     .orElse(node));
             Optional<ProcessHost> host = desk.host();
             if (owner.equals(node) && host.isPresent()) {
-                return read.mark(EventWriter.answer(new Local(host.get(), name, lines, request.heap().account())));
+                return read.mark(EventWriter.answer(
+                        new Local(host.get(), name, lines, request.heap().account())));
             }
             Optional<String> url =
                     Members.find(read.view(), owner).map(Members.Member::url).filter(found -> !owner.equals(node));

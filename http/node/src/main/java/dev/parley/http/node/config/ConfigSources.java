@@ -125,7 +125,7 @@ public final class ConfigSources {
         for (String value : values) {
             if (!setting.kind().admits(value)) {
                 throw new ConfigException(key + " must be " + setting.kind().rule + ", was " + shown(setting, value)
-                        + " (" + source + ")");
+                        + " (" + source + ")" + setting.kind().hint(value));
             }
         }
         given.put(setting, new Given(values, source));

@@ -15,21 +15,23 @@ enum SettingType {
     NAME("a name", "1 to 128 letters, digits, '.', '_' or '-', the first a letter or a digit"),
     SECRET("text", "at least 16 characters without spaces"),
     PATH("a path", "a path"),
-    HOST("an address", "a host name without an underscore or an address, without a port"),
+    HOST("an address", "a host name or an address, without a port"),
     PORT("a port", "a port from 1 to 65535"),
     SERVER_ID("a number", "a number from 1 to 255"),
-    URL("a URL", "a URL such as http://10.0.0.1:7070, without a path, and without an underscore in the host name"),
+    URL("a URL", "a URL such as http://10.0.0.1:7070, without a path"),
     TEXT("text", "text without spaces"),
     ORIGINS("a list", "a list of origins such as https://app.example.org, or *"),
-    PEERS("a list", "a list of <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>, without an underscore in a host name"),
-    LABELS("a list", "a list of key=value, keys of letters, digits, '.', '_' and '-', perhaps after a prefix such as example.org/"),
+    PEERS("a list", "a list of <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>"),
+    LABELS(
+            "a list",
+            "a list of key=value, keys of letters, digits, '.', '_' and '-', perhaps after a prefix such as example.org/"),
     NETWORKS("a list", "a list of networks such as 10.0.0.0/8 or of addresses"),
     HOSTS("a list", "a list of host names or addresses, each perhaps with :port"),
     OPEN_ROUTES("a list", "a list of what is open to everybody, which can only be metrics"),
     COMMANDS("commands", "a name and a program with its arguments, as in name=[\"program\",\"argument\"]"),
     USER("a user", "a user or user:group, each a name or a number"),
-    DURATION("a duration", "a whole number and a unit: 500ms, 30s, 5m, 1h or 7d"),
-    BYTES("bytes", "a whole number and a unit: 512B, 64KiB, 64MiB, 1GiB or 1GB"),
+    DURATION("a duration", "a whole number and a unit: 500ms, 30s, 5m or 1h"),
+    BYTES("bytes", "a whole number and a unit: 512B, 64KiB, 64MiB or 1GiB"),
     COUNT("a number", "a whole number from 1 to 1000000000"),
     FORMAT("text or json", "text or json"),
     TLS_MODE("accept, prefer or require", "accept, prefer or require"),
@@ -39,7 +41,8 @@ enum SettingType {
     BOOLEAN("true or false", "true or false");
 
     private static final Pattern NAME_SHAPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
-    private static final Pattern LABEL_SHAPE = Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}/)?[A-Za-z0-9][A-Za-z0-9._-]{0,62}=[^\\s=,]{0,63}");
+    private static final Pattern LABEL_SHAPE =
+            Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}/)?[A-Za-z0-9][A-Za-z0-9._-]{0,62}=[^\\s=,]{0,63}");
     private static final Pattern HOST_AND_PORT_SHAPE =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,252}|\\[[0-9A-Fa-f:.]{2,45}])(:\\d{1,5})?");
     private static final Pattern HOST_SHAPE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,252})");
@@ -57,6 +60,14 @@ enum SettingType {
     SettingType(String unit, String rule) {
         this.unit = unit;
         this.rule = rule;
+    }
+
+    /** Explains a refusal that the rule does not; usually empty. Other nodes reach this one with Java's HTTP client. */
+    String hint(String refused) {
+        boolean namesANode = this == HOST || this == URL || this == PEERS;
+        return namesANode && refused.contains("_")
+                ? "; a node's host name cannot have an underscore, so use an alias or the address"
+                : "";
     }
 
     boolean isList() {

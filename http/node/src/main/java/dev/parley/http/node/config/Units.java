@@ -1,7 +1,7 @@
 package dev.parley.http.node.config;
 
-import java.util.Map;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +38,7 @@ public final class Units {
                     case "s" -> Duration.ofSeconds(count);
                     case "m" -> Duration.ofMinutes(count);
                     case "h" -> Duration.ofHours(count);
- default -> Duration.ofDays(Math.min(count, DAYS_MAX + 1));
+                    default -> Duration.ofDays(Math.min(count, DAYS_MAX + 1));
                 };
         return duration.toDays() > DAYS_MAX ? Optional.empty() : Optional.of(duration);
     }

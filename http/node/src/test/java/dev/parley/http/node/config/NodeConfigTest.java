@@ -236,7 +236,7 @@ final class NodeConfigTest {
                     quite.else         | 1        | unknown key quite.else in command line
                     storage.flush-interval | 5    | storage.flush-interval must be a whole number and a unit: 500ms, 30s, 5m or 1h, was 5 (command line)
                     storage.flush-interval | 1ms  | storage.flush-interval must be from 100ms to 1h, was 1ms (command line)
-                    storage.memtable-bytes | 64MB | storage.memtable-bytes must be a whole number and a unit: 512B, 64KiB, 64MiB or 1GiB, was 64MB (command line)
+                    storage.memtable-bytes | 64Mb | storage.memtable-bytes must be a whole number and a unit: 512B, 64KiB, 64MiB or 1GiB, was 64Mb (command line)
                     storage.memtable-bytes | 1KiB | storage.memtable-bytes must be from 1MiB to 1GiB, was 1KiB (command line)
                     logging.format     | xml      | logging.format must be text or json, was xml (command line)
                     cluster.secret     | short    | cluster.secret must be at least 16 characters without spaces, was 5 characters (command line)
