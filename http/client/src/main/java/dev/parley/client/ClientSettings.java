@@ -30,7 +30,7 @@ public final class ClientSettings {
     private final Optional<Path> cache;
 
     /** Empty where there is none. */
-    record Files(Optional<Path> access, Optional<Path> authorities, Optional<Path> certificate) {}
+    record Files(Optional<Path> access, ClientCertificates tls) {}
 
     private ClientSettings(
             List<URI> endpoints,
@@ -60,7 +60,7 @@ public final class ClientSettings {
         }
         return new ClientSettings(
                 Arrays.stream(endpoints).map(ClientSettings::endpoint).toList(),
-                new Files(Optional.empty(), Optional.empty(), Optional.empty()),
+                new Files(Optional.empty(), ClientCertificates.NONE),
                 hostName(),
                 Map.of(),
                 Duration.ofSeconds(30),
@@ -70,7 +70,8 @@ public final class ClientSettings {
 
     /**
      * The settings of the command line: {@code PARLEY_ENDPOINT} (several with commas, else {@code http://127.0.0.1:7070}), {@code
-     * PARLEY_ACCESS_FILE}, {@code PARLEY_CA_FILE} and {@code PARLEY_CERTIFICATE_FILE}.
+     * PARLEY_ACCESS_FILE}, {@code PARLEY_CA_FILE}, {@code PARLEY_CERTIFICATE_FILE}, {@code PARLEY_CERTIFICATE_KEY_FILE} and {@code
+     * PARLEY_CERTIFICATE_PASSWORD_FILE}.
      */
     public static ClientSettings fromEnvironment() {
         return from(System.getenv());
@@ -81,8 +82,7 @@ public final class ClientSettings {
         ClientSettings settings = of((given.isBlank() ? ENDPOINT_DEFAULT : given).split(",", -1));
         return settings.with(new Files(
                 file(environment, "PARLEY_ACCESS_FILE"),
-                file(environment, "PARLEY_CA_FILE"),
-                file(environment, "PARLEY_CERTIFICATE_FILE")));
+new ClientCertificates(file(environment, "PARLEY_CA_FILE"), file(environment, "PARLEY_CERTIFICATE_FILE"), file(environment, "PARLEY_CERTIFICATE_KEY_FILE"), file(environment, "PARLEY_CERTIFICATE_PASSWORD_FILE"))));
     }
 
     private static Optional<Path> file(Map<String, String> environment, String variable) {
@@ -124,17 +124,34 @@ public final class ClientSettings {
 
     /** With the token in this file, which {@code parley app new} writes. It is read for each request, so it can be replaced. */
     public ClientSettings withAccessFile(Path file) {
-        return with(new Files(Optional.of(file), files.authorities(), files.certificate()));
+        return with(new Files(Optional.of(file), files.tls()));
     }
 
-    /** Trusts nodes whose certificate was signed by an authority in this PEM file, and no others. */
+    /** Trusts nodes whose certificate was signed by a CA in this file, and no others. The file may be replaced at any time. */
     public ClientSettings withCaFile(Path file) {
-        return with(new Files(files.access(), Optional.of(file), files.certificate()));
+        ClientCertificates tls = files.tls();
+ return with(new ClientCertificates(Optional.of(file), tls.certificate(), tls.key(), tls.password()));
     }
 
-    /** Shows the nodes the certificate in this PEM file, which also holds its key. */
+    /** Presents the certificate in this file, which also holds its key. The file may be replaced at any time. */
     public ClientSettings withCertificateFile(Path file) {
-        return with(new Files(files.access(), files.authorities(), Optional.of(file)));
+        return withCertificateFiles(file, file);
+    }
+
+    /** As {@link #withCertificateFile}, with the key in a file of its own. */
+    public ClientSettings withCertificateFiles(Path certificate, Path key) {
+        ClientCertificates tls = files.tls();
+        return with(new ClientCertificates(tls.authorities(), Optional.of(certificate), Optional.of(key), tls.password()));
+    }
+
+    /** Decrypts the key, or a PKCS #12 file, with the password in the first line of this file. */
+    public ClientSettings withCertificatePasswordFile(Path file) {
+        ClientCertificates tls = files.tls();
+        return with(new ClientCertificates(tls.authorities(), tls.certificate(), tls.key(), Optional.of(file)));
+    }
+
+    private ClientSettings with(ClientCertificates tls) {
+        return with(new Files(files.access(), tls));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.parley.client;
 import dev.parley.client.Attempt.Next;
 import dev.parley.client.ParleyException.Outcome;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,6 +30,7 @@ final class Nodes {
     private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
     private static final Duration ATTEMPT_MAX = Duration.ofSeconds(4);
     private static final long PAUSE_MAX_MILLIS = 1_000;
+    private static final int ACCESS_FILE_BYTES_MAX = 64 << 10;
 
     private final ClientSettings settings;
 
@@ -43,20 +44,17 @@ final class Nodes {
         return thread;
     });
 
-    private final HttpClient http;
+    private final CurrentHttpClient http;
 
     /** Grows whenever a node does not serve. */
     private final AtomicInteger turn = new AtomicInteger();
 
     Nodes(ClientSettings settings) {
         this.settings = settings;
-        HttpClient.Builder builder = HttpClient.newBuilder()
+        http = new CurrentHttpClient(settings.files().tls(), () -> HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .executor(threads)
-                .connectTimeout(attempt(settings.timeout()));
-        PemFiles.context(settings.files().authorities(), settings.files().certificate())
-                .ifPresent(builder::sslContext);
-        http = builder.build();
+                .connectTimeout(attempt(settings.timeout())));
     }
 
     /** How long one node may take, so that there is time for others. */
@@ -192,7 +190,7 @@ final class Nodes {
         request.headers().forEach(builder::setHeader);
         builder.setHeader("Parley-Client", identity());
         settings.files().access().ifPresent(file -> builder.setHeader("Authorization", authorization(file)));
-        Future<HttpResponse<T>> response = threads.submit(() -> http.send(builder.build(), body));
+        Future<HttpResponse<T>> response = threads.submit(() -> http.get().send(builder.build(), body));
         try {
             return response.get(nanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException failure) {
@@ -216,10 +214,10 @@ final class Nodes {
 
     private static String authorization(Path file) {
         String beginning = "Authorization: ";
-        try {
-            List<String> lines = Files.readAllLines(file);
-            if (!lines.isEmpty() && lines.get(0).strip().startsWith(beginning + "Bearer ")) {
-                return lines.get(0).strip().substring(beginning.length());
+        try (InputStream in = Files.newInputStream(file)) {
+            String line = SavedText.ascii(in.readNBytes(ACCESS_FILE_BYTES_MAX)).lines().findFirst().orElse("").strip();
+            if (line.startsWith(beginning + "Bearer ")) {
+                return line.substring(beginning.length());
             }
         } catch (IOException unreadable) {
             throw new ParleyException(Outcome.NOT_APPLIED, "the access file cannot be read (" + unreadable + ")");
