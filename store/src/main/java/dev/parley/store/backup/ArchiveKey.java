@@ -1,10 +1,12 @@
 package dev.parley.store.backup;
 
+import dev.parley.store.data.TextEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -36,13 +38,13 @@ public final class ArchiveKey {
         if (content.length == BYTES) {
             return Optional.of(new ArchiveKey(content.clone()));
         }
-        String text = new String(content, StandardCharsets.ISO_8859_1).strip();
         try {
+            String text = TextEncoding.ofJson(content, 0, content.length).decode(content, 0, content.length).strip();
             byte[] secret = text.matches("[0-9A-Fa-f]{64}")
                     ? HexFormat.of().parseHex(text)
                     : Base64.getDecoder().decode(text);
             return secret.length == BYTES ? Optional.of(new ArchiveKey(secret)) : Optional.empty();
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException | CharacterCodingException malformed) {
             return Optional.empty();
         }
     }

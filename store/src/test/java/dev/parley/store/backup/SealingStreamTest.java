@@ -103,6 +103,7 @@ class SealingStreamTest {
                 HexFormat.of().withUpperCase().formatHex(secret),
                 Base64.getEncoder().encodeToString(secret) + "\r\n")) {
             assertEquals(Optional.of(KEY), ArchiveKey.parse(text.getBytes(StandardCharsets.US_ASCII)), text);
+            assertEquals(Optional.of(KEY), ArchiveKey.parse(text.getBytes(StandardCharsets.UTF_16)), text);
         }
         for (String text : List.of("", "a passphrase", "0123456789abcdef", "x".repeat(33))) {
             assertEquals(Optional.empty(), ArchiveKey.parse(text.getBytes(StandardCharsets.US_ASCII)), text);

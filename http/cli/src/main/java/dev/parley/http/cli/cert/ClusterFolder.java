@@ -1,10 +1,9 @@
 package dev.parley.http.cli.cert;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.coordination.tls.Credentials;
 import dev.parley.coordination.tls.NodeCertificates;
+import dev.parley.http.node.config.TextFile;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.directory.NodeIdentity;
 import java.io.IOException;
@@ -115,7 +114,7 @@ final class ClusterFolder {
         if (!Files.exists(file)) {
             NodeIdentity.replace(file, content.get());
         }
-        return Files.readString(file, UTF_8);
+        return TextFile.decode(file.toString(), Files.readAllBytes(file));
     }
 
     private static Path directory(Path path) throws IOException {

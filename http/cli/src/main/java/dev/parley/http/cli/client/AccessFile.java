@@ -3,7 +3,10 @@ package dev.parley.http.cli.client;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
+import dev.parley.http.node.config.ConfigException;
+import dev.parley.http.node.config.TextFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,6 +19,7 @@ public final class AccessFile {
     public static final String VARIABLE = "PARLEY_ACCESS_FILE";
 
     private static final String HEADER = "Authorization";
+    private static final int BYTES_MAX = 64 << 10;
     private static final String BEGINNING = HEADER + ": Bearer ";
 
     private AccessFile() {}
@@ -65,8 +69,10 @@ public final class AccessFile {
     }
 
     public static String firstLine(Path file) {
-        try {
-            return Files.readString(file).lines().findFirst().orElse("").strip();
+        try (InputStream in = Files.newInputStream(file)) {
+            return TextFile.decode(file.toString(), in.readNBytes(BYTES_MAX)).strip().lines().findFirst().orElse("").strip();
+        } catch (ConfigException otherEncoding) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(otherEncoding.getMessage()));
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.FAILED, FileFailure.sentence(failure));
         }
