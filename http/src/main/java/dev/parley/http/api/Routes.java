@@ -143,7 +143,7 @@ public final class Routes implements Protocol {
                 new ProofResource(),
                 scrub,
                 load,
-                new LedgerResource(watching),
+                new LedgerResource(watching, node.checkpoints()::scratch, nanos),
                 new WatchResource(watching, config.node(), clients),
                 new WatchesResource(watches),
                 new LeaseResource(),

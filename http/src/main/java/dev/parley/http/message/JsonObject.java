@@ -257,16 +257,21 @@ public final class JsonObject {
 
     /** The bytes given as exactly one of {@code value} and {@code value_base64}. */
     public Bytes value() {
+        return value(Limits.VALUE_BYTES_MAX);
+    }
+
+    /** As {@link #value()}, with another limit. */
+    public Bytes value(int bytesMax) {
         if (has("value") == has("value_base64")) {
             throw Problem.field(pointer, "Exactly one of value and value_base64 must be given.");
         }
         String field = has("value") ? "value" : "value_base64";
         Bytes value = has("value") ? Bytes.utf8(requiredText("value")) : base64("value_base64");
-        if (value.size() > Limits.VALUE_BYTES_MAX) {
+        if (value.size() > bytesMax) {
             throw Problem.of(
                     ProblemType.BODY_TOO_LARGE,
                     pointer(field),
-                    "A value must have at most " + Limits.VALUE_BYTES_MAX + " bytes.");
+                    "A value must have at most " + bytesMax + " bytes.");
         }
         return value;
     }

@@ -10,11 +10,19 @@ import dev.parley.store.merkle.Frontier;
 import dev.parley.store.merkle.Hash;
 import dev.parley.store.merkle.Hasher;
 import dev.parley.store.merkle.Sha256;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A whole ledger as one archive. Every byte is covered by the hash at the end, and the entries by the root as well.
@@ -56,41 +64,133 @@ public final class LedgerSnapshot {
         }
     }
 
+    /** An archive that can be read several times. */
+    public interface Source {
+        InputStream open() throws IOException;
+
+        long size() throws IOException;
+    }
+
     /**
      * The entries, each of them verified.
      *
      * @throws Malformed when any byte is not as it was written, saying what is wrong
      */
     public static List<LedgerEntry> decode(Bytes archive) {
-        int covered = archive.size() - Hash.BYTES;
-        if (covered < MAGIC.length || !Arrays.equals(archive.unsafeArray(), 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-            throw new Malformed("it is no snapshot of a ledger");
-        }
-        MessageDigest digest = Sha256.begin();
-        digest.update(archive.unsafeArray(), 0, covered);
-        if (!Arrays.equals(digest.digest(), 0, Hash.BYTES, archive.unsafeArray(), covered, archive.size())) {
-            throw new Malformed("its hash does not fit");
-        }
-        BinaryReader in = new BinaryReader(archive, MAGIC.length, covered);
-        long count = in.i64();
-        Hash root = in.hash();
         List<LedgerEntry> entries = new ArrayList<>();
-        Hasher hasher = new Hasher();
-        Frontier frontier = Frontier.EMPTY;
-        long stamp = 0;
-        while (entries.size() < count) {
-            LedgerEntry entry = LedgerEntry.of(in.longBytes(Limits.LEDGER_ENTRY_BYTES_MAX));
-            if (entry.sequence() != entries.size() + 1 || entry.stamp() <= stamp) {
-                throw new Malformed("entry " + entry.sequence() + " is out of order");
-            }
-            stamp = entry.stamp();
-            frontier = frontier.append(hasher, entry.hash(hasher)).frontier();
-            entries.add(entry);
-        }
-        in.expectEnd();
-        if (!frontier.root(hasher).equals(root)) {
-            throw new Malformed("its root is not that of its entries");
+        try {
+            verify(of(archive), entries::add);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
         return entries;
+    }
+
+    public static Source of(Bytes archive) {
+        return new Source() {
+            @Override
+            public InputStream open() {
+                return new ByteArrayInputStream(archive.unsafeArray());
+            }
+
+            @Override
+            public long size() {
+                return archive.size();
+            }
+        };
+    }
+
+    /**
+     * Verifies an archive of any size, with one entry in memory at a time.
+     *
+     * @param visitor gets each entry; the entries can be trusted only once this method has returned
+     * @return the number of entries
+     * @throws Malformed as {@link #decode}
+     */
+    public static long verify(Source archive, Consumer<LedgerEntry> visitor) throws IOException {
+        verifyHash(archive);
+        try (var reader = new Reader(archive)) {
+            Hasher hasher = new Hasher();
+            Frontier frontier = Frontier.EMPTY;
+            long stamp = 0;
+            for (long sequence = 1; sequence <= reader.count; sequence++) {
+                LedgerEntry entry = reader.next();
+                if (entry.sequence() != sequence || entry.stamp() <= stamp) {
+                    throw new Malformed("entry " + entry.sequence() + " is out of order");
+                }
+                stamp = entry.stamp();
+                frontier = frontier.append(hasher, entry.hash(hasher)).frontier();
+                visitor.accept(entry);
+            }
+            if (reader.left > 0) {
+                throw new Malformed(reader.left + " bytes too many");
+            }
+            if (!frontier.root(hasher).equals(reader.root)) {
+                throw new Malformed("its root is not that of its entries");
+            }
+            return Math.max(reader.count, 0);
+        }
+    }
+
+    private static void verifyHash(Source archive) throws IOException {
+        try (InputStream in = archive.open()) {
+            long left = archive.size() - Hash.BYTES - MAGIC.length;
+            if (left < 0 || !Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
+                throw new Malformed("it is no snapshot of a ledger");
+            }
+            MessageDigest digest = Sha256.begin();
+            digest.update(MAGIC);
+            byte[] buffer = new byte[16 << 10];
+            for (; left > 0; left -= buffer.length) {
+                digest.update(buffer, 0, in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
+            }
+            if (!Arrays.equals(digest.digest(), in.readNBytes(Hash.BYTES))) {
+                throw new Malformed("its hash does not fit");
+            }
+        }
+    }
+
+    /** Reads the entries in order, without verifying them. Confined to one thread. */
+    public static final class Reader implements Closeable {
+        private final InputStream in;
+        private final long count;
+        private final Hash root;
+
+        /** Bytes before the final hash that have not been read. */
+        private long left;
+
+        public Reader(Source archive) throws IOException {
+            this.left = archive.size() - Hash.BYTES;
+            this.in = new BufferedInputStream(archive.open());
+            try {
+                read(MAGIC.length);
+                this.count = new BinaryReader(read(Long.BYTES)).i64();
+                this.root = new BinaryReader(read(Hash.BYTES)).hash();
+            } catch (IOException | Malformed failure) {
+                in.close();
+                throw failure;
+            }
+        }
+
+        public LedgerEntry next() throws IOException {
+            int length = ByteBuffer.wrap(read(Integer.BYTES).unsafeArray()).getInt();
+            if (length < 0 || length > Limits.LEDGER_ENTRY_BYTES_MAX) {
+                throw new Malformed("an entry claims to have " + length + " bytes");
+            }
+            return LedgerEntry.of(read(length));
+        }
+
+        private Bytes read(int length) throws IOException {
+            if (length > left) {
+                throw new Malformed("cut short");
+            }
+            left -= length;
+            return Bytes.wrap(in.readNBytes(length));
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
     }
 }

@@ -2,17 +2,21 @@ package dev.parley.http.api.kv;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.parley.http.api.answer.KeyJson;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonReader;
+import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.TextEncoding;
+import dev.parley.store.data.Version;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -80,12 +84,38 @@ final class BulkLine {
                     TransactionReader.key(TransactionReader.only(body, List.of("key"))), Precondition.NONE);
         }
         TransactionReader.only(body, TransactionReader.PUT_FIELDS);
-        return new Command.Put(
-                TransactionReader.key(body),
-                body.value(),
-                TransactionReader.contentType(body),
-                TransactionReader.lease(body),
-                Precondition.NONE);
+        Key key = TransactionReader.key(body);
+        // Only etcd's API stores larger values. An export names their content type, and has no leases.
+        boolean mayBeExported = body.text("content_type").equals(Optional.of(EtcdTransaction.CONTENT_TYPE)) && !body.has("lease");
+        Bytes value = body.value(mayBeExported ? Limits.ETCD_VALUE_BYTES_MAX : Limits.VALUE_BYTES_MAX);
+        if (value.size() > Limits.VALUE_BYTES_MAX) {
+            return EtcdTransaction.of(new EtcdTransaction.Request.Put(key, Optional.of(value), Optional.of(0L), false));
+        }
+        return new Command.Put(key, value, TransactionReader.contentType(body), TransactionReader.lease(body), Precondition.NONE);
+    }
+
+    /** Writes the line that {@link #read} turns into this key again. */
+    static void write(JsonWriter json, Key key, Version.Live version, boolean base64) {
+        json.object().name("put").object();
+        KeyJson.key(json, key);
+        if (!key.isText() && TextEncoding.isUtf8(key.bytes().unsafeArray())) {
+            json.name("key_base64").base64(key.bytes().unsafeArray()); // it has a NUL, which the field key refuses
+        }
+        KeyJson.value(json, version.value().unsafeArray(), base64 || isTooLongAsText(version.value()));
+        json.name("content_type").text(version.contentType());
+        json.end().end().newline();
+    }
+
+    /** JSON takes six bytes for a control character, so the largest values could exceed the longest line. */
+    private static boolean isTooLongAsText(Bytes value) {
+        if (value.size() <= Limits.VALUE_BYTES_MAX) {
+            return false;
+        }
+        int controls = 0;
+        for (byte unit : value.unsafeArray()) {
+            controls += unit >= 0 && unit < ' ' ? 1 : 0;
+        }
+        return controls > value.size() / 2;
     }
 
     /** A put of text, without a tree. Empty for all others, good or bad. */

@@ -1,6 +1,5 @@
 package dev.parley.http.api.kv;
 
-import dev.parley.http.api.answer.KeyJson;
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
@@ -13,9 +12,7 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.KeyRanges;
 import dev.parley.http.message.Params;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.data.Version;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -56,7 +53,7 @@ public final class ExportResource implements Resource {
             JsonWriter json = new JsonWriter(CHUNK_BYTES + (8 << 10));
             try {
                 read.scan(range, false, (key, version) -> {
-                    write(json, key, version);
+                    BulkLine.write(json, key, version, base64);
                     flushWhenFull(json, out);
                     return true;
                 });
@@ -69,14 +66,6 @@ public final class ExportResource implements Resource {
         @Override
         public void close() {
             read.close();
-        }
-
-        private void write(JsonWriter json, Key key, Version.Live version) {
-            json.object().name("put").object();
-            KeyJson.key(json, key);
-            KeyJson.value(json, version.value().unsafeArray(), base64);
-            json.name("content_type").text(version.contentType());
-            json.end().end().newline();
         }
 
         private static void flushWhenFull(JsonWriter json, OutputStream out) {

@@ -34,11 +34,14 @@ import dev.parley.store.view.Ledgers;
 import dev.parley.store.view.Ledgers.Kept;
 import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** {@code /v1/ledgers}: append-only contexts, whose entries are numbered without a gap and never change. */
 public final class LedgerResource implements Resource {
@@ -54,9 +57,9 @@ public final class LedgerResource implements Resource {
     private final LedgerSnapshots snapshots;
     private final LedgerWatch watch;
 
-    public LedgerResource(WatchService desk) {
+    public LedgerResource(WatchService desk, Supplier<Path> scratch, LongSupplier nanos) {
 
-        snapshots = new LedgerSnapshots();
+        snapshots = new LedgerSnapshots(scratch, nanos);
         watch = new LedgerWatch(desk);
     }
 

@@ -25,19 +25,30 @@ import dev.parley.store.merkle.Hasher;
 import dev.parley.store.proof.LedgerSnapshot;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.Ledgers;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** A ledger as one archive, and back. */
 final class LedgerSnapshots {
-    /** An archive is verified as a whole before any of it is loaded, in memory. */
-    static final int SNAPSHOT_BYTES_MAX = 32 << 20;
-
     /** Of one command of a load. */
     private static final int PIECE_BYTES = 96 << 10;
+
+    private final Supplier<Path> scratch;
+    private final LongSupplier nanos;
+
+    /** @param scratch a directory on the disk of the store */
+    LedgerSnapshots(Supplier<Path> scratch, LongSupplier nanos) {
+        this.scratch = scratch;
+        this.nanos = nanos;
+    }
 
     Answer get(ApiRequest request, String rest) {
         String ledger = ResourceNames.ofPath(rest);
@@ -98,27 +109,40 @@ final class LedgerSnapshots {
         boolean failIfExists = params.flag("fail_if_exists");
         Duration timeout = params.timeout();
         WriteHeaders companions = WriteHeaders.of(request);
-        Bytes archive = request.archive(SNAPSHOT_BYTES_MAX);
-        List<LedgerEntry> entries = verified(archive);
+        try (SnapshotUpload upload = SnapshotUpload.receive(request, scratch.get(), nanos)) {
+            return load(request, ledger, upload, companions, failIfExists, timeout);
+        } catch (IOException disk) {
+            throw Problem.of(
+                    ProblemType.UNKNOWN_OUTCOME,
+                    "The node could not keep the snapshot on its disk (" + disk.getMessage() + "); send it again.");
+        }
+    }
+
+    private Answer load(
+            ApiRequest request, String ledger, SnapshotUpload upload, WriteHeaders companions, boolean failIfExists, Duration timeout)
+            throws IOException {
+        long count = verified(upload.source());
         long restored = 0;
-        long last = entries.size();
+        long last = count;
         boolean replayed = false;
-        int at = 0;
-        do {
-            int end = pieceEnd(entries, at);
-            Command command = new LedgerCommand.LoadEntries(ledger, at, entries.subList(at, end));
-            Result result = request.replica().submit(companions.part(command, request, archive, at), timeout);
-            replayed |= Outcomes.isReplay(result);
-            if (at == 0 && Outcomes.first(result) instanceof Result.Decided(Outcome.LedgerMoved there, long revision)) {
-                at = (int) Math.min(there.count(), entries.size());
-                last = Math.max(there.count(), last);
-                requireBeginning(request, ledger, entries.subList(0, at), failIfExists, replayed, timeout);
-            } else {
-                load(result, command, restored);
-                restored += end - at;
-                at = end;
-            }
-        } while (at < entries.size());
+        long at = 0;
+        try (var pieces = new Pieces(upload.source(), count)) {
+            do {
+                List<LedgerEntry> piece = pieces.from(at);
+                Command command = new LedgerCommand.LoadEntries(ledger, at, piece);
+                Result result = request.replica().submit(companions.part(command, request, upload.fingerprint(), at), timeout);
+                replayed |= Outcomes.isReplay(result);
+                if (at == 0 && Outcomes.first(result) instanceof Result.Decided(Outcome.LedgerMoved there, long revision)) {
+                    at = Math.min(there.count(), count);
+                    last = Math.max(there.count(), last);
+                    requireBeginning(request, ledger, upload.source(), at, failIfExists, replayed, timeout);
+                } else {
+                    load(result, command, restored);
+                    restored += piece.size();
+                    at += piece.size();
+                }
+            } while (at < count);
+        }
         JsonWriter json = new JsonWriter(96);
         json.object().name("restored").number(restored);
         json.name("last_sequence").number(last).end();
@@ -126,11 +150,9 @@ final class LedgerSnapshots {
         return replayed ? answer.header(Outcomes.REPLAY, "true") : answer;
     }
 
-    private static List<LedgerEntry> verified(Bytes archive) {
+    private static long verified(LedgerSnapshot.Source archive) throws IOException {
         try {
-            List<LedgerEntry> entries = LedgerSnapshot.decode(archive);
-            entries.forEach(LedgerSnapshots::requireMetadata);
-            return entries;
+            return LedgerSnapshot.verify(archive, LedgerSnapshots::requireMetadata);
         } catch (Malformed damaged) {
             throw Problem.of(ProblemType.SNAPSHOT_DAMAGED, damaged.getMessage() + "; nothing was loaded.")
                     .with(json -> {
@@ -155,13 +177,14 @@ final class LedgerSnapshots {
     private void requireBeginning(
             ApiRequest request,
             String ledger,
-            List<LedgerEntry> common,
+            LedgerSnapshot.Source archive, long common,
             boolean failIfExists,
             boolean replayed,
-            Duration timeout) {
+            Duration timeout) throws IOException {
+        Hash root = rootOf(archive, common);
         ReadLevel newest = new ReadLevel(false, 0, java.util.Optional.empty(), timeout);
         try (OpenRead read = newest.open(request.replica())) {
-            if (failIfExists || !rootOf(common).equals(LedgerResource.root(read, ledger, common.size()))) {
+            if (failIfExists || !root.equals(LedgerResource.root(read, ledger, common))) {
                 Problem taken = read.mark(taken(ledger));
                 throw replayed ? taken.withHeader(Outcomes.REPLAY, "true") : taken;
             }
@@ -173,26 +196,55 @@ final class LedgerSnapshots {
                 ProblemType.NAME_TAKEN, "There is a ledger " + ledger + " with other entries, or any at all.");
     }
 
-    private static Hash rootOf(List<LedgerEntry> entries) {
+    /** The root of the first entries. */
+    private static Hash rootOf(LedgerSnapshot.Source archive, long count) throws IOException {
         Hasher hasher = new Hasher();
         Frontier frontier = Frontier.EMPTY;
-        for (LedgerEntry entry : entries) {
-            frontier = frontier.append(hasher, entry.hash(hasher)).frontier();
+        try (var reader = new LedgerSnapshot.Reader(archive)) {
+            for (long i = 0; i < count; i++) {
+                frontier = frontier.append(hasher, reader.next().hash(hasher)).frontier();
+            }
         }
         return frontier.root(hasher);
     }
 
-    private static int pieceEnd(List<LedgerEntry> entries, int from) {
-        long bytes = 0;
-        int end = from;
-        while (end < entries.size() && end - from < Limits.KEYS_PER_COMMAND_MAX) {
-            bytes += entries.get(end).value().size() + 1_024L;
-            if (end > from && bytes > PIECE_BYTES) {
-                return end;
-            }
-            end++;
+    /** Splits the entries of an archive into the commands of a load, reading ahead no further than the next command. */
+    private static final class Pieces implements Closeable {
+        private final LedgerSnapshot.Reader reader;
+        private final long count;
+        private final List<LedgerEntry> ahead = new ArrayList<>();
+        private long read;
+
+        Pieces(LedgerSnapshot.Source archive, long count) throws IOException {
+            this.reader = new LedgerSnapshot.Reader(archive);
+            this.count = count;
         }
-        return end;
+
+        /** @param start how many entries to skip; never fewer than in the previous call */
+        List<LedgerEntry> from(long start) throws IOException {
+            ahead.removeIf(entry -> entry.sequence() <= start);
+            for (; read < start; read++) {
+                reader.next();
+            }
+            long bytes = 0;
+            int size = 0;
+            for (; start + size < count && size < Limits.KEYS_PER_COMMAND_MAX; size++) {
+                if (size == ahead.size()) {
+                    ahead.add(reader.next());
+                    read++;
+                }
+                bytes += ahead.get(size).value().size() + 1_024L;
+                if (size > 0 && bytes > PIECE_BYTES) {
+                    break;
+                }
+            }
+            return List.copyOf(ahead.subList(0, size));
+        }
+
+        @Override
+        public void close() throws IOException {
+            reader.close();
+        }
     }
 
     private static void load(Result result, Command command, long before) {

@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /** A part of a file, which others may read at the same time. */
-final class FilePart extends InputStream {
+public final class FilePart extends InputStream {
     private final FileChannel file;
     private final long end;
     private long at;
 
-    FilePart(FileChannel file, long from, long end) {
+    public FilePart(FileChannel file, long from, long end) {
         this.file = file;
         this.at = from;
         this.end = end;
