@@ -33,6 +33,9 @@ final class KeyCalls {
     /** What a request may measure, as a message of protobuf. */
     static final int REQUEST_BYTES_MAX = 3 << 19;
 
+    /** Has room for the largest put and a comparison of its key, which is how an import writes. */
+    private static final int TRANSACTION_BYTES_MAX = REQUEST_BYTES_MAX + (2 << 10);
+
     private final StateAccess store;
     private final Headers headers;
     private final RangeReplies ranges;
@@ -119,7 +122,9 @@ final class KeyCalls {
     }
 
     UnaryReply transaction(TxnRequest request, CallScope scope) {
-        requireSmall(request);
+        if (request.getSerializedSize() > TRANSACTION_BYTES_MAX) {
+            throw EtcdFailure.tooLarge();
+        }
         EtcdTransaction transaction = KeyRequests.transaction(request);
         if (transaction.onlyReads()) {
             store.requireWithinLimits(transaction);

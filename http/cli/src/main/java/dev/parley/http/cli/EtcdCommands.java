@@ -1,20 +1,18 @@
 package dev.parley.http.cli;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeRequest;
-import dev.parley.http.cli.client.NodeUrl;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.moving.EtcdOptions;
 import dev.parley.http.cli.moving.Gateway;
+import dev.parley.http.cli.moving.HttpGateway;
 import dev.parley.http.cli.moving.Import;
+import dev.parley.http.cli.moving.LeftBehind;
 import dev.parley.http.cli.moving.MovingFailure;
 import dev.parley.http.cli.moving.RunningEtcd;
 import dev.parley.http.cli.moving.SavedEtcd;
@@ -26,19 +24,19 @@ import dev.parley.http.etcd.snapshot.SnapshotReader;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -47,9 +45,6 @@ import picocli.CommandLine.Spec;
 
 /** {@code parley import etcd} and {@code parley export etcd}. */
 final class EtcdCommands {
-    private static final ObjectReader ONE_OF_SEVERAL =
-            Endpoint.JSON.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-
     private EtcdCommands() {}
 
     static CommandLine importing(Terminal terminal) {
@@ -82,76 +77,13 @@ final class EtcdCommands {
         }
     }
 
-    /**
-     * The etcd API of servers, of which the first that serves is asked.
-     *
-     * @param program that runs there, for people
-     */
-    private record Servers(String program, List<NodeUrl> urls) implements Gateway {
-        @Override
-        public <T> T ask(String path, String body, Reader<T> reader) {
-            var request =
-                    new NodeRequest(urls, "POST", path, body.getBytes(StandardCharsets.UTF_8), AskingCommand.JSON);
-            try {
-                return request.send(
-                        answer -> {
-                            try (JsonParser messages = Endpoint.JSON.createParser(answer.getInputStream())) {
-                                return reader.read(new Messages(messages));
-                            } catch (UncheckedIOException broken) {
-                                throw broken.getCause();
-                            }
-                        },
-                        refusal -> refused(path, refusal));
-            } catch (CommandFailure failure) {
-                boolean isSilent = failure.exitCode() == ExitCode.UNAVAILABLE;
-                throw new MovingFailure(
-                        isSilent ? program + " does not answer at " + shown() : String.valueOf(failure.getMessage()),
-                        isSilent);
-            }
-        }
-
-        private String shown() {
-            return urls.stream().map(NodeUrl::toString).collect(Collectors.joining(", "));
-        }
-
-        private static CommandFailure refused(String path, NodeRequest.Refusal refusal) {
-            String why = Endpoint.readJson(refusal.body()).path("message").asText("HTTP " + refusal.status());
-            return new CommandFailure(
-                    refusal.status() == 503 ? ExitCode.UNAVAILABLE : ExitCode.FAILED, path + " was refused: " + why);
-        }
+    /** The access file is read for each request, so a token can be replaced during a long import. */
+    private static Gateway parley(Endpoint endpoint, Terminal terminal) {
+        return new HttpGateway("Parley", endpoint.nodes(terminal), Optional.empty(), () -> Endpoint.withProof(terminal, Map.of()));
     }
 
-    /** Each is read when it is asked for. */
-    private static final class Messages implements Iterator<JsonNode> {
-        private final JsonParser in;
-        private boolean isNextBegun;
-
-        Messages(JsonParser in) {
-            this.in = in;
-        }
-
-        @Override
-        public boolean hasNext() {
-            try {
-                isNextBegun = isNextBegun || in.nextToken() != null;
-                return isNextBegun;
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
-            }
-        }
-
-        @Override
-        public JsonNode next() {
-            if (!hasNext()) {
-                throw new UncheckedIOException(new IOException("the answer ended"));
-            }
-            isNextBegun = false;
-            try {
-                return ONE_OF_SEVERAL.readTree(in);
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
-            }
-        }
+    private static void note(Terminal terminal, boolean isJson, Optional<String> note) {
+        note.filter(text -> !isJson).ifPresent(text -> terminal.err().println("parley: " + text));
     }
 
     private static CommandFailure failure(MovingFailure failure) {
@@ -184,8 +116,13 @@ final class EtcdCommands {
         @Option(names = "--replace", description = "Also changes and deletes keys of Parley that are not as in etcd.")
         boolean replace;
 
+        @Mixin
+        final EtcdOptions connection = new EtcdOptions();
+
         @Spec
         CommandSpec spec = CommandSpec.create();
+
+        private LeftBehind leftBehind = new LeftBehind(List.of(), List.of(), true);
 
         ImportEtcd(Terminal terminal) {
             super(terminal);
@@ -202,7 +139,7 @@ final class EtcdCommands {
             }
             try (var shown = new ProgressLine(terminal)) {
                 Import moving =
-                        new Import(new Servers("Parley", endpoint.nodes(terminal)), new ToldOnScreen(shown), prefix);
+                        new Import(parley(endpoint, terminal), new ToldOnScreen(shown), prefix);
                 if (follow) {
                     follow(moving, source(), shown);
                 } else {
@@ -220,12 +157,15 @@ final class EtcdCommands {
         }
 
         private Gateway source() {
-            return new Servers("etcd", Endpoint.nodes("--from", from));
+            Gateway etcd = connection.connect(from, terminal.environment());
+            leftBehind = LeftBehind.at(etcd);
+            return etcd;
         }
 
         private SideBySide copyFile(Import moving) throws IOException {
             Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
             try (SnapshotReader reader = SnapshotReader.open(file, scratch)) {
+                leftBehind = LeftBehind.in(reader);
                 SavedEtcd source = new SavedEtcd(reader);
                 if (!replace) {
                     moving.requireNothingToLose(source);
@@ -297,13 +237,14 @@ final class EtcdCommands {
         }
 
         private void tell(SideBySide found) {
+            note(terminal, form.isJson(), leftBehind.note("Parley"));
             if (!found.isEqual()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "etcd has " + found.sourceText() + ", Parley has " + found.targetText() + ": "
                                 + String.join(", ", found.differences()));
             }
-            print(json(found), "equal: " + found.targetText());
+            print(leftBehind.addTo(json(found)), "equal: " + found.targetText());
         }
 
         private static ObjectNode json(SideBySide found) {
@@ -328,12 +269,13 @@ final class EtcdCommands {
                 throw new CommandFailure(ExitCode.FAILED, file + " is there already; nothing was written");
             }
             FileFailure.requireDirectoryFor(file);
+            Gateway parley = parley(endpoint, terminal);
             Path partial = file.resolveSibling(file.getFileName() + ".partial");
             try (var progress = new ProgressLine(terminal)) {
                 PrivateFiles.create(partial);
                 progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
                 try {
-                    new Servers("Parley", endpoint.nodes(terminal)).ask("/v3/maintenance/snapshot", "{}", pieces -> {
+                    parley.ask("/v3/maintenance/snapshot", "{}", pieces -> {
                         write(pieces, partial);
                         return true;
                     });
@@ -345,12 +287,14 @@ final class EtcdCommands {
                 }
                 progress.end();
                 long bytes = Files.size(file);
+                LeftBehind leftBehind = LeftBehind.at(parley);
+                note(terminal, form.isJson(), leftBehind.note("etcd"));
                 print(
-                        Endpoint.JSON
+                        leftBehind.addTo(Endpoint.JSON
                                 .createObjectNode()
                                 .put("file", file.toString())
-                                .put("bytes", bytes),
-                        "wrote " + bytes + " bytes; an etcd begins with them after: etcdctl snapshot restore " + file
+                                .put("bytes", bytes)),
+                        "wrote " + bytes + " bytes; start an etcd from them with: etcdutl snapshot restore " + file
                                 + " --data-dir DIRECTORY");
             } catch (MovingFailure failure) {
                 throw failure(failure);

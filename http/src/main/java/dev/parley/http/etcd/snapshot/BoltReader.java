@@ -12,11 +12,18 @@ import java.util.Optional;
 final class BoltReader {
     private static final int PAGE_BYTES_MAX = 1 << 16;
 
+    /** Every branch has at least two children, so no real tree is nearly this deep. */
+    private static final int DEPTH_MAX = 64;
+
+    /** For the pages that are in memory at once. A page has a few values, and etcd recommends requests of at most 10 MiB. */
+    private static final int HELD_BYTES_MAX = 128 << 20;
+
     private final FileChannel file;
     private final long size;
     private final int pageBytes;
     private final long root;
     private long pagesLeft;
+    private long heldBytes;
 
     @FunctionalInterface
     interface Visitor {
@@ -70,31 +77,46 @@ final class BoltReader {
     void visit(String bucket, Visitor visitor) throws IOException {
         byte[] name = bucket.getBytes(StandardCharsets.US_ASCII);
         pagesLeft = size / pageBytes;
-        visit(page(root), (key, value) -> {
+        heldBytes = 0;
+        visitPage(root, 0, (key, value) -> {
             if (Arrays.equals(key, name)) {
                 require(value.length >= BoltFormat.BUCKET_BYTES, "a bucket is cut");
                 ByteBuffer content = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN);
                 long first = content.getLong(0);
                 ByteBuffer inside = content.slice(BoltFormat.BUCKET_BYTES, value.length - BoltFormat.BUCKET_BYTES)
                         .order(ByteOrder.LITTLE_ENDIAN);
-                visit(first == 0 ? inside : page(first), visitor);
+                if (first == 0) {
+                    visit(inside, 0, visitor);
+                } else {
+                    visitPage(first, 0, visitor);
+                }
             }
         });
     }
 
+    private void visitPage(long number, int depth, Visitor visitor) throws IOException {
+        require(depth < DEPTH_MAX, "a page is there twice");
+        ByteBuffer page = page(number);
+        heldBytes += page.capacity();
+        visit(page, depth, visitor);
+        heldBytes -= page.capacity();
+    }
+
     private ByteBuffer page(long number) throws IOException {
-        // Each page is in one place of one tree, or the tree would have no end.
-        require(pagesLeft-- > 0, "a page is there twice");
         require(number > 1 && number < size / pageBytes, "a page lies outside of the file");
         long at = number * pageBytes;
         ByteBuffer head = read(at, BoltFormat.PAGE_HEAD_BYTES);
         require(head.getLong(0) == number, "a page is in the place of another");
         long pages = 1 + Integer.toUnsignedLong(head.getInt(12));
         require(pages * pageBytes <= Math.min(size - at, Integer.MAX_VALUE), "a page ends outside of the file");
+        // Each page is in one place of one tree, or the tree would have no end.
+        pagesLeft -= pages;
+        require(pagesLeft >= 0, "a page is there twice");
+        require(heldBytes + pages * pageBytes <= HELD_BYTES_MAX, "a page is too large");
         return read(at, (int) pages * pageBytes);
     }
 
-    private void visit(ByteBuffer page, Visitor visitor) throws IOException {
+    private void visit(ByteBuffer page, int depth, Visitor visitor) throws IOException {
         require(page.capacity() >= BoltFormat.PAGE_HEAD_BYTES, "a bucket is cut");
         int kind = page.getShort(8);
         int count = Short.toUnsignedInt(page.getShort(10));
@@ -102,15 +124,18 @@ final class BoltReader {
         require(
                 BoltFormat.PAGE_HEAD_BYTES + count * BoltFormat.ELEMENT_BYTES <= page.capacity(),
                 "a page has no room for its elements");
+        long used = 0;
         for (int i = 0; i < count; i++) {
             int element = BoltFormat.PAGE_HEAD_BYTES + i * BoltFormat.ELEMENT_BYTES;
             if (kind == BoltFormat.BRANCH) {
-                visit(page(page.getLong(element + 8)), visitor);
+                visitPage(page.getLong(element + 8), depth + 1, visitor);
             } else {
                 long key = element + Integer.toUnsignedLong(page.getInt(element + 4));
                 long value = key + Integer.toUnsignedLong(page.getInt(element + 8));
                 long end = value + Integer.toUnsignedLong(page.getInt(element + 12));
                 require(end <= page.capacity(), "a value ends outside of its page");
+                used += end - key;
+                require(used <= page.capacity(), "the values of a page overlap");
                 byte[] bytes = page.array();
                 int from = page.arrayOffset();
                 visitor.visit(

@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
@@ -139,6 +140,20 @@ public final class SnapshotReader implements Closeable {
         List<SnapshotLease> leases = new ArrayList<>();
         database.visit("lease", (id, value) -> leases.add(lease(value)));
         return leases;
+    }
+
+    public List<String> users() throws IOException {
+        return names("authUsers");
+    }
+
+    public List<String> roles() throws IOException {
+        return names("authRoles");
+    }
+
+    private List<String> names(String bucket) throws IOException {
+        List<String> names = new ArrayList<>();
+        database.visit(bucket, (name, value) -> names.add(new String(name, StandardCharsets.UTF_8)));
+        return names;
     }
 
     private static SnapshotLease lease(byte[] message) throws IOException {

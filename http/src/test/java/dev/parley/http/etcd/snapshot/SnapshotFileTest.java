@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import dev.parley.http.etcd.message.KeyValue;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +23,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotFileTest {
+    private static final int PAGE = 4_096;
     private static final List<SnapshotLease> LEASES =
             List.of(new SnapshotLease(7, 60, 12), new SnapshotLease(-3, 9_000_000_000L, 0));
 
@@ -121,26 +125,91 @@ class SnapshotFileTest {
         assertThrows(DamagedSnapshot.class, this::read);
     }
 
-    /** A wrong page below a right checksum ends in the same way, whatever byte it is. */
+    private void writeWithChecksum(byte[] database) throws IOException {
+        Files.write(file(), database);
+        Files.write(file(), sha256(database), StandardOpenOption.APPEND);
+    }
+
+    private ByteBuffer database() throws IOException {
+        byte[] whole = Files.readAllBytes(file());
+        return ByteBuffer.wrap(Arrays.copyOf(whole, whole.length - 32)).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Damage below a correct checksum. {@code -Dfuzz.seed} and {@code -Dfuzz.rounds} make it search further. */
     @Test
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void wrongPagesAreRefusedOrRead() throws IOException {
         save(200, new Random(2).ints(400, 0, 60).toArray());
-        byte[] whole = Files.readAllBytes(file());
-        Random random = new Random(3);
+        byte[] sound = database().array();
+        int pages = sound.length / PAGE;
+        Random random = new Random(Long.getLong("fuzz.seed", 3));
+        int rounds = Integer.getInteger("fuzz.rounds", 1_000);
         int refused = 0;
-        for (int i = 0; i < 500; i++) {
-            byte[] database = Arrays.copyOf(whole, whole.length - 32);
-            int page = random.nextInt(database.length / 4_096);
-            database[page * 4_096 + random.nextInt(200)] = (byte) random.nextInt();
-            Files.write(file(), database);
-            Files.write(file(), sha256(database), StandardOpenOption.APPEND);
+        for (int round = 0; round < rounds; round++) {
+            ByteBuffer database = ByteBuffer.wrap(sound.clone()).order(ByteOrder.LITTLE_ENDIAN);
+            for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
+                int page = random.nextInt(pages) * PAGE;
+                int[] numbers = {0, -1, Integer.MAX_VALUE, Integer.MIN_VALUE, PAGE, random.nextInt(pages), page / PAGE};
+                if (random.nextBoolean()) {
+                    database.putInt(page + 4 * random.nextInt(24), numbers[random.nextInt(numbers.length)]);
+                } else {
+                    database.put(page + random.nextInt(random.nextBoolean() ? 200 : PAGE), (byte) random.nextInt());
+                }
+            }
+            for (int meta : new int[] {0, PAGE}) {
+                long checksum = BoltFormat.checksum(database.slice(meta, PAGE));
+                database.putLong(meta + BoltFormat.PAGE_HEAD_BYTES + BoltFormat.META_CHECKED_BYTES, checksum);
+            }
+            writeWithChecksum(Arrays.copyOf(database.array(), round % 10 == 0 ? random.nextInt(sound.length) : sound.length));
             try (SnapshotReader reader = SnapshotReader.open(file(), directory)) {
                 reader.leases();
+                reader.users();
+                long bytes = 0;
+                SnapshotReader.LiveKeys keys = reader.keys();
+                for (Optional<KeyValue> next = keys.next(); next.isPresent(); next = keys.next()) {
+                    bytes += next.get().getValue().size();
+                }
+                assertTrue(bytes <= sound.length, "round " + round);
             } catch (DamagedSnapshot expected) {
                 refused++;
             }
         }
-        assertTrue(refused > 100, () -> "a damaged page was noticed too seldom");
+        assertTrue(refused > rounds / 5 && refused < rounds, refused + " were refused");
+    }
+
+    /** In a large file the number of pages alone would allow a recursion that overflows the stack. */
+    @Test
+    void aPageThatIsItsOwnChildIsRefused() throws IOException {
+        save(200, new Random(2).ints(400, 0, 60).toArray());
+        ByteBuffer database = database();
+        for (int at = 2 * PAGE; at < database.capacity(); at += PAGE) {
+            if (database.getShort(at + 8) == BoltFormat.BRANCH) {
+                database.putLong(at + BoltFormat.PAGE_HEAD_BYTES + 8, at / PAGE);
+            }
+        }
+        Files.write(file(), database.array());
+        try (FileChannel file = FileChannel.open(file())) {
+            var reader = new BoltReader(file, 1L << 30);
+            assertThrows(DamagedSnapshot.class, () -> reader.visit("key", (key, value) -> {}));
+        }
+    }
+
+    @Test
+    void usersAndRolesAreListed() throws IOException {
+        try (FileChannel out = FileChannel.open(file(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            var writer = new BoltWriter(out);
+            for (String bucket : List.of("authRoles", "authUsers")) {
+                BoltTree tree = writer.bucket(bucket);
+                tree.add(ByteString.copyFromUtf8("in " + bucket).toByteArray(), new byte[1]);
+                tree.finish();
+            }
+            writer.finish();
+        }
+        writeWithChecksum(Files.readAllBytes(file()));
+        try (SnapshotReader reader = SnapshotReader.open(file(), directory)) {
+            assertEquals(List.of("in authUsers"), reader.users());
+            assertEquals(List.of("in authRoles"), reader.roles());
+        }
     }
 
     @Test

@@ -157,7 +157,7 @@ public final class Endpoint {
     }
 
     /** Adds the token of the access file, unless the request has its own. */
-    private static Map<String, String> withProof(Terminal terminal, Map<String, String> headers) {
+    public static Map<String, String> withProof(Terminal terminal, Map<String, String> headers) {
         String file = terminal.environment().getOrDefault(AccessFile.VARIABLE, "");
         if (file.isEmpty()) {
             return headers;

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
@@ -24,6 +26,7 @@ import javax.net.ssl.SSLException;
  * @param nodes at least one
  * @param path encoded already
  * @param answersWithin how long each node may take
+ * @param tls empty: the default of this process
  */
 public record NodeRequest(
         List<NodeUrl> nodes,
@@ -31,7 +34,8 @@ public record NodeRequest(
         String path,
         byte[] body,
         Map<String, String> headers,
-        Duration answersWithin) {
+        Duration answersWithin,
+        Optional<SSLContext> tls) {
     private static final Duration CONNECTS_WITHIN = Duration.ofSeconds(5);
 
     /** As a rule. */
@@ -43,6 +47,10 @@ public record NodeRequest(
 
     public NodeRequest(List<NodeUrl> nodes, String method, String path, byte[] body, Map<String, String> headers) {
         this(nodes, method, path, body, headers, ANSWERS_WITHIN);
+    }
+
+    public NodeRequest(List<NodeUrl> nodes, String method, String path, byte[] body, Map<String, String> headers, Duration answersWithin) {
+        this(nodes, method, path, body, headers, answersWithin, Optional.empty());
     }
 
     /** What becomes of an answer that is no error. */
@@ -124,6 +132,9 @@ public record NodeRequest(
     private HttpURLConnection connect(NodeUrl node) {
         try {
             var connection = (HttpURLConnection) node.at(path).toURL().openConnection();
+            if (tls.isPresent() && connection instanceof HttpsURLConnection secure) {
+                secure.setSSLSocketFactory(tls.get().getSocketFactory());
+            }
             connection.setInstanceFollowRedirects(false);
             connection.setConnectTimeout((int) Math.min(CONNECTS_WITHIN.toMillis(), answersWithin.toMillis()));
             connection.setReadTimeout((int) answersWithin.toMillis());

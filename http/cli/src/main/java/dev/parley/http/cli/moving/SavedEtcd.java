@@ -6,7 +6,9 @@ import dev.parley.http.etcd.snapshot.SnapshotReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The file of a snapshot. */
@@ -14,14 +16,14 @@ public final class SavedEtcd implements Source {
     private static final int PAGE_BYTES = 4 << 20;
 
     private final SnapshotReader file;
-    private final List<SnapshotLease> leases;
+    private final Map<Long, SnapshotLease> leases = new LinkedHashMap<>();
     private SnapshotReader.LiveKeys keys;
     private Optional<Item> next;
 
     /** @param file the caller closes it */
     public SavedEtcd(SnapshotReader file) throws IOException {
         this.file = file;
-        this.leases = file.leases();
+        file.leases().forEach(lease -> leases.put(lease.id(), lease));
         this.keys = file.keys();
         this.next = read();
     }
@@ -67,14 +69,12 @@ public final class SavedEtcd implements Source {
 
     @Override
     public List<Long> leases() {
-        return leases.stream().map(SnapshotLease::id).toList();
+        return List.copyOf(leases.keySet());
     }
 
     @Override
     public Optional<RemainingLease> lease(long id) {
-        return leases.stream()
-                .filter(lease -> lease.id() == id)
-                .findFirst()
+        return Optional.ofNullable(leases.get(id))
                 .map(lease -> new RemainingLease(
                         id, lease.ttlSeconds(), lease.leftSeconds() > 0 ? lease.leftSeconds() : lease.ttlSeconds()));
     }
