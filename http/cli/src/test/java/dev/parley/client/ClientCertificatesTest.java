@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Java client reads its TLS files without Bouncy Castle, and must agree with the node's reader. */
 final class ClientCertificatesTest {
     private static final Optional<String> PASSWORD = Optional.of(TlsSamples.PASSWORD);
-    private static final List<String> KEYS =
-            Stream.concat(TlsSamples.KEYS.stream(), TlsSamples.ENCRYPTED_KEYS.stream()).toList();
+    private static final List<String> KEYS = Stream.concat(TlsSamples.KEYS.stream(), TlsSamples.ENCRYPTED_KEYS.stream())
+            .toList();
 
     @TempDir
     Path directory;
@@ -48,7 +48,8 @@ final class ClientCertificatesTest {
     void everyFormatIsRead() throws Exception {
         for (String key : KEYS) {
             List<X509Certificate> expected = asNodeReads(TlsSamples.certificateOf(key));
-            assertEquals(expected, ClientCertificates.chain(sample(key, PASSWORD).key(), expected), key);
+            assertEquals(
+                    expected, ClientCertificates.chain(sample(key, PASSWORD).key(), expected), key);
         }
         for (String name : TlsSamples.CERTIFICATES) {
             assertEquals(asNodeReads("ec.crt"), sample(name, PASSWORD).certificates(), name);
@@ -80,7 +81,8 @@ final class ClientCertificatesTest {
     void damagedFilesAreReadOrRefused() {
         byte[] nested = Pem.block("CERTIFICATE", TlsSamples.deeplyNested()).getBytes(StandardCharsets.UTF_8);
         assertThrows(IllegalArgumentException.class, () -> new CertificateFile("f", nested, PASSWORD).certificates());
-        List<String> names = Stream.concat(KEYS.stream(), TlsSamples.CERTIFICATES.stream()).toList();
+        List<String> names =
+                Stream.concat(KEYS.stream(), TlsSamples.CERTIFICATES.stream()).toList();
         var random = new SplittableRandom(Long.getLong("fuzz.seed", 1));
         int rounds = Integer.getInteger("fuzz.rounds", 500);
         int refused = 0;
@@ -119,12 +121,12 @@ final class ClientCertificatesTest {
         NodeTls tls = NodeTls.open(TlsMode.REQUIRE, directory, Instant.now());
         Path access = Files.writeString(directory.resolve("app.access"), "Authorization: Bearer any\r\n", UTF_16);
         try (TestServer server = TestServer.start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of())
-                        .withTls(Optional.of(tls))
-                        .withAdmission(new HttpConfig.Admission(true, false, false)))) {
-                ParleyClient client = ParleyClient.of(ClientSettings.of("https://127.0.0.1:" + server.port())
-                        .withAccessFile(access)
-                        .withCaFile(directory.resolve("nodes-ca.pem"))
-                        .withCertificateFiles(directory.resolve("app.crt"), directory.resolve("app.key")));
+                .withTls(Optional.of(tls))
+                .withAdmission(new HttpConfig.Admission(true, false, false)))) {
+            ParleyClient client = ParleyClient.of(ClientSettings.of("https://127.0.0.1:" + server.port())
+                    .withAccessFile(access)
+                    .withCaFile(directory.resolve("nodes-ca.pem"))
+                    .withCertificateFiles(directory.resolve("app.crt"), directory.resolve("app.key")));
             assertEquals(1, client.keys().put("a", "1"));
 
             Files.writeString(directory.resolve("app.key"), "half written");

@@ -143,14 +143,16 @@ final class CertificateFile {
                 .filter(any -> any.label().endsWith(PKCS8) || any.label().equals(PKCS12))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(name + " cannot be used: it has no private key"));
-        boolean isEncrypted = block.encryption().isPresent() || Set.of(ENCRYPTED, PKCS12).contains(block.label());
+        boolean isEncrypted =
+                block.encryption().isPresent() || Set.of(ENCRYPTED, PKCS12).contains(block.label());
         try {
             return block.label().equals(PKCS12) ? keyIn(open(block)) : generate(asPkcs8(block));
         } catch (NoSuchAlgorithmException unknown) {
             throw unusable("its encryption is not supported; use openssl pkcs8 -topk8 -v2 aes256", unknown);
         } catch (GeneralSecurityException | IOException | RuntimeException damaged) {
             throw unusable(
-                    isEncrypted ? passwordProblem() : "its key is damaged, or is not an RSA, ECDSA or EdDSA key", damaged);
+                    isEncrypted ? passwordProblem() : "its key is damaged, or is not an RSA, ECDSA or EdDSA key",
+                    damaged);
         }
     }
 
@@ -162,7 +164,11 @@ final class CertificateFile {
             case ENCRYPTED -> KeyDecryption.pkcs8(der, password.orElseThrow());
             case PKCS1 -> wrap(DerValue.identifier("2a864886f70d010101"), new DerValue(0x05, new byte[0]), der);
             // The third part of an EC key names its curve.
-            case SEC1 -> wrap(DerValue.identifier("2a8648ce3d0201"), DerValue.first(der).part(2).part(0), der);
+            case SEC1 ->
+                wrap(
+                        DerValue.identifier("2a8648ce3d0201"),
+                        DerValue.first(der).part(2).part(0),
+                        der);
             default -> der;
         };
     }

@@ -70,7 +70,8 @@ record ClientCertificates(
             return Optional.of(context);
         } catch (GeneralSecurityException | IOException refused) {
             throw new IllegalArgumentException(
-                    certificate.or(() -> authorities).orElseThrow() + " cannot be used: " + refused.getMessage(), refused);
+                    certificate.or(() -> authorities).orElseThrow() + " cannot be used: " + refused.getMessage(),
+                    refused);
         }
     }
 
@@ -156,7 +157,9 @@ record ClientCertificates(
 
     private CertificateFile read(Path file) {
         return new CertificateFile(
-                file.toString(), bytesOf(file), password.map(ClientCertificates::bytesOf).map(SavedText::firstLine));
+                file.toString(),
+                bytesOf(file),
+                password.map(ClientCertificates::bytesOf).map(SavedText::firstLine));
     }
 
     private static byte[] bytesOf(Path file) {

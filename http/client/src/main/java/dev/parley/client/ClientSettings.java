@@ -82,7 +82,11 @@ public final class ClientSettings {
         ClientSettings settings = of((given.isBlank() ? ENDPOINT_DEFAULT : given).split(",", -1));
         return settings.with(new Files(
                 file(environment, "PARLEY_ACCESS_FILE"),
-new ClientCertificates(file(environment, "PARLEY_CA_FILE"), file(environment, "PARLEY_CERTIFICATE_FILE"), file(environment, "PARLEY_CERTIFICATE_KEY_FILE"), file(environment, "PARLEY_CERTIFICATE_PASSWORD_FILE"))));
+                new ClientCertificates(
+                        file(environment, "PARLEY_CA_FILE"),
+                        file(environment, "PARLEY_CERTIFICATE_FILE"),
+                        file(environment, "PARLEY_CERTIFICATE_KEY_FILE"),
+                        file(environment, "PARLEY_CERTIFICATE_PASSWORD_FILE"))));
     }
 
     private static Optional<Path> file(Map<String, String> environment, String variable) {
@@ -130,7 +134,7 @@ new ClientCertificates(file(environment, "PARLEY_CA_FILE"), file(environment, "P
     /** Trusts nodes whose certificate was signed by a CA in this file, and no others. The file may be replaced at any time. */
     public ClientSettings withCaFile(Path file) {
         ClientCertificates tls = files.tls();
- return with(new ClientCertificates(Optional.of(file), tls.certificate(), tls.key(), tls.password()));
+        return with(new ClientCertificates(Optional.of(file), tls.certificate(), tls.key(), tls.password()));
     }
 
     /** Presents the certificate in this file, which also holds its key. The file may be replaced at any time. */
@@ -141,7 +145,8 @@ new ClientCertificates(file(environment, "PARLEY_CA_FILE"), file(environment, "P
     /** As {@link #withCertificateFile}, with the key in a file of its own. */
     public ClientSettings withCertificateFiles(Path certificate, Path key) {
         ClientCertificates tls = files.tls();
-        return with(new ClientCertificates(tls.authorities(), Optional.of(certificate), Optional.of(key), tls.password()));
+        return with(
+                new ClientCertificates(tls.authorities(), Optional.of(certificate), Optional.of(key), tls.password()));
     }
 
     /** Decrypts the key, or a PKCS #12 file, with the password in the first line of this file. */

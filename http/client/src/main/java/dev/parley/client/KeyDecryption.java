@@ -26,7 +26,14 @@ final class KeyDecryption {
     private static final String PBKDF2 = "2a864886f70d01050c";
     private static final String HMAC_SHA1 = "2a864886f70d0207";
     private static final Map<String, String> DIGESTS = Map.of(
-            HMAC_SHA1, "SHA1", "2a864886f70d0209", "SHA256", "2a864886f70d020a", "SHA384", "2a864886f70d020b", "SHA512");
+            HMAC_SHA1,
+            "SHA1",
+            "2a864886f70d0209",
+            "SHA256",
+            "2a864886f70d020a",
+            "SHA384",
+            "2a864886f70d020b",
+            "SHA512");
 
     private static final int ITERATIONS_MAX = 2_000_000;
 
@@ -64,12 +71,14 @@ final class KeyDecryption {
             iterations(parameters);
             var older = new EncryptedPrivateKeyInfo(der);
             var secret = new PBEKeySpec(password.toCharArray());
-            return older.getKeySpec(SecretKeyFactory.getInstance(older.getAlgName()).generateSecret(secret))
+            return older.getKeySpec(
+                            SecretKeyFactory.getInstance(older.getAlgName()).generateSecret(secret))
                     .getEncoded();
         }
         DerValue derivation = parameters.part(0).part(1);
         DerValue last = derivation.part(derivation.parts().size() - 1);
-        String digest = DIGESTS.get(last.tag() == DerValue.SEQUENCE ? last.part(0).hex() : HMAC_SHA1);
+        String digest =
+                DIGESTS.get(last.tag() == DerValue.SEQUENCE ? last.part(0).hex() : HMAC_SHA1);
         if (!parameters.part(0).part(0).hex().equals(PBKDF2) || digest == null) {
             throw new NoSuchAlgorithmException();
         }
@@ -79,7 +88,8 @@ final class KeyDecryption {
         byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmac" + digest)
                 .generateSecret(secret)
                 .getEncoded();
-        return decrypt(cipher, key, parameters.part(1).part(1).content(), info.part(1).content());
+        return decrypt(
+                cipher, key, parameters.part(1).part(1).content(), info.part(1).content());
     }
 
     /** A file names its own number of iterations, so a damaged one could take hours. */
@@ -93,7 +103,8 @@ final class KeyDecryption {
 
     private static BlockCipher cipher(String nameOrIdentifier) throws NoSuchAlgorithmException {
         return CIPHERS.stream()
-                .filter(cipher -> cipher.name().equals(nameOrIdentifier) || cipher.identifier().equals(nameOrIdentifier))
+                .filter(cipher -> cipher.name().equals(nameOrIdentifier)
+                        || cipher.identifier().equals(nameOrIdentifier))
                 .findFirst()
                 .orElseThrow(NoSuchAlgorithmException::new);
     }

@@ -215,7 +215,11 @@ final class Nodes {
     private static String authorization(Path file) {
         String beginning = "Authorization: ";
         try (InputStream in = Files.newInputStream(file)) {
-            String line = SavedText.ascii(in.readNBytes(ACCESS_FILE_BYTES_MAX)).lines().findFirst().orElse("").strip();
+            String line = SavedText.ascii(in.readNBytes(ACCESS_FILE_BYTES_MAX))
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip();
             if (line.startsWith(beginning + "Bearer ")) {
                 return line.substring(beginning.length());
             }

@@ -24,7 +24,10 @@ class ClientSettingsTest {
                 ""));
         assertEquals(List.of(URI.create("https://10.0.0.1:7070"), URI.create("http://n2:7070")), settings.endpoints());
         assertEquals(
-                new ClientSettings.Files(Optional.empty(), new ClientCertificates(Optional.of(Path.of("ca.pem")), Optional.empty(), Optional.empty(), Optional.empty())),
+                new ClientSettings.Files(
+                        Optional.empty(),
+                        new ClientCertificates(
+                                Optional.of(Path.of("ca.pem")), Optional.empty(), Optional.empty(), Optional.empty())),
                 settings.files());
         assertEquals(
                 List.of(URI.create("http://127.0.0.1:7070")),

@@ -269,9 +269,7 @@ public final class JsonObject {
         Bytes value = has("value") ? Bytes.utf8(requiredText("value")) : base64("value_base64");
         if (value.size() > bytesMax) {
             throw Problem.of(
-                    ProblemType.BODY_TOO_LARGE,
-                    pointer(field),
-                    "A value must have at most " + bytesMax + " bytes.");
+                    ProblemType.BODY_TOO_LARGE, pointer(field), "A value must have at most " + bytesMax + " bytes.");
         }
         return value;
     }

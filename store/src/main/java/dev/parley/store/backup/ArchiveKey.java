@@ -39,7 +39,9 @@ public final class ArchiveKey {
             return Optional.of(new ArchiveKey(content.clone()));
         }
         try {
-            String text = TextEncoding.ofJson(content, 0, content.length).decode(content, 0, content.length).strip();
+            String text = TextEncoding.ofJson(content, 0, content.length)
+                    .decode(content, 0, content.length)
+                    .strip();
             byte[] secret = text.matches("[0-9A-Fa-f]{64}")
                     ? HexFormat.of().parseHex(text)
                     : Base64.getDecoder().decode(text);

@@ -22,8 +22,8 @@ public final class SingleNode implements AutoCloseable {
     private final MemoryStateStore store = MemoryStateStore.empty(UUID.randomUUID());
     private final LocalReplica replica;
 
-    private SingleNode(ReplicaConfig config) {
-        FakeLog log = new FakeLog(UUID.randomUUID(), scheduler, Weather.FAIR, 1_100_000);
+    private SingleNode(ReplicaConfig config, int entryBytesMax) {
+        FakeLog log = new FakeLog(UUID.randomUUID(), scheduler, Weather.FAIR, entryBytesMax);
         replica = LocalReplica.start(new LocalReplica.Parts(
                 config,
                 store,
@@ -44,7 +44,18 @@ public final class SingleNode implements AutoCloseable {
     }
 
     public static SingleNode start(ReplicaConfig config) {
-        SingleNode node = new SingleNode(config);
+        return start(config, 1_100_000);
+    }
+
+    /** With a log that takes the largest values of etcd's API, and commands of the newest format level. */
+    public static SingleNode forLargeValues() {
+        SingleNode node = start(ReplicaConfig.of("n1", "http://127.0.0.1:7070"), 2 << 20);
+        node.useNewestFormat();
+        return node;
+    }
+
+    private static SingleNode start(ReplicaConfig config, int entryBytesMax) {
+        SingleNode node = new SingleNode(config, entryBytesMax);
         node.awaitReady(Duration.ofSeconds(10));
         return node;
     }

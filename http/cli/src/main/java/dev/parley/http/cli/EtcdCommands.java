@@ -79,7 +79,8 @@ final class EtcdCommands {
 
     /** The access file is read for each request, so a token can be replaced during a long import. */
     private static Gateway parley(Endpoint endpoint, Terminal terminal) {
-        return new HttpGateway("Parley", endpoint.nodes(terminal), Optional.empty(), () -> Endpoint.withProof(terminal, Map.of()));
+        return new HttpGateway(
+                "Parley", endpoint.nodes(terminal), Optional.empty(), () -> Endpoint.withProof(terminal, Map.of()));
     }
 
     private static void note(Terminal terminal, boolean isJson, Optional<String> note) {
@@ -138,8 +139,7 @@ final class EtcdCommands {
                 throw new ParameterException(spec.commandLine(), "a file cannot be followed");
             }
             try (var shown = new ProgressLine(terminal)) {
-                Import moving =
-                        new Import(parley(endpoint, terminal), new ToldOnScreen(shown), prefix);
+                Import moving = new Import(parley(endpoint, terminal), new ToldOnScreen(shown), prefix);
                 if (follow) {
                     follow(moving, source(), shown);
                 } else {

@@ -18,6 +18,7 @@ import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.replica.SingleNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
@@ -85,7 +86,10 @@ final class MovingCommandsTest {
         server.put("/v1/kv/colour", "green");
         server.put("/v1/access/roles/shop", "{\"permissions\":[]}");
         server.put("/v1/access/users/ann", "{\"roles\":[\"root\"],\"password\":\"p@ss:word+\"}");
-        String token = server.post("/v1/access/tokens", "{\"user\":\"ann\"}").json().get("token").asText();
+        String token = server.post("/v1/access/tokens", "{\"user\":\"ann\"}")
+                .json()
+                .get("token")
+                .asText();
         assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
         return token;
     }
@@ -103,13 +107,22 @@ final class MovingCommandsTest {
         assertTrue(said.contains("etcdutl snapshot restore") && said.contains("not copied: users [ann]"), said);
         run(ExitCode.OK, "kv", "put", "colour", "red");
         run(ExitCode.OK, "import", "etcd", "--file", file, "--replace");
-        assertEquals("green", parley.get("/v1/kv/colour", "Authorization: Bearer " + token).body());
+        assertEquals(
+                "green",
+                parley.get("/v1/kv/colour", "Authorization: Bearer " + token).body());
     }
 
     @Test
     void theLargestValueIsImportedAgain() {
+        SingleNode node = SingleNode.forLargeValues();
+        parley = TestServer.start(node.replica(), System::nanoTime);
+        started.addAll(List.of(parley, node));
+        environment.put("PARLEY_ENDPOINT", "127.0.0.1:" + parley.port());
         String value = Base64.getEncoder().encodeToString(new byte[(3 << 19) - 7]);
-        assertEquals(200, parley.post("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}").status());
+        assertEquals(
+                200,
+                parley.post("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}")
+                        .status());
         String file = directory.resolve("saved.db").toString();
         run(ExitCode.OK, "export", "etcd", file);
         parley.delete("/v1/kv/a");
@@ -125,7 +138,8 @@ final class MovingCommandsTest {
         enforceRights(etcd);
         String from = "127.0.0.1:" + etcd.port();
         assertTrue(run(ExitCode.FAILED, "import", "etcd", "--from", from).contains("--user"));
-        assertFalse(run(ExitCode.FAILED, "import", "etcd", "--from", "http://ann:mistyped@" + from).contains("mistyped"));
+        assertFalse(run(ExitCode.FAILED, "import", "etcd", "--from", "http://ann:mistyped@" + from)
+                .contains("mistyped"));
 
         String said = run(ExitCode.OK, "import", "etcd", "--from", "http://ann:p%40ss:word+@" + from);
         assertTrue(said.contains("not copied: users [ann]") && said.contains("shop"), said);
@@ -148,8 +162,12 @@ final class MovingCommandsTest {
         String from = "https://127.0.0.1:" + etcd.port();
         assertTrue(run(ExitCode.UNAVAILABLE, "import", "etcd", "--from", from).contains("--cacert"));
 
-        environment.put("ETCDCTL_CERT", Files.writeString(directory.resolve("a.crt"), client.pem()).toString());
-        environment.put("ETCDCTL_KEY", Files.writeString(directory.resolve("a.key"), client.keyPem()).toString());
+        environment.put(
+                "ETCDCTL_CERT",
+                Files.writeString(directory.resolve("a.crt"), client.pem()).toString());
+        environment.put(
+                "ETCDCTL_KEY",
+                Files.writeString(directory.resolve("a.key"), client.keyPem()).toString());
         run(ExitCode.OK, "import", "etcd", "--from", from, "--cacert", ca.toString());
     }
 
@@ -181,7 +199,9 @@ final class MovingCommandsTest {
             exchange.getRequestBody().readAllBytes();
             boolean isLogin = exchange.getRequestURI().getPath().endsWith("/authenticate");
             boolean isExpired = "token-1".equals(exchange.getRequestHeaders().getFirst("Authorization"));
-            String body = isLogin ? "{\"token\":\"token-" + logins.incrementAndGet() + "\"}" : "{\"header\":{\"revision\":1}}";
+            String body = isLogin
+                    ? "{\"token\":\"token-" + logins.incrementAndGet() + "\"}"
+                    : "{\"header\":{\"revision\":1}}";
             exchange.sendResponseHeaders(isExpired ? 401 : 200, body.length());
             exchange.getResponseBody().write(body.getBytes(UTF_8));
             exchange.close();

@@ -86,12 +86,14 @@ final class BulkLine {
         TransactionReader.only(body, TransactionReader.PUT_FIELDS);
         Key key = TransactionReader.key(body);
         // Only etcd's API stores larger values. An export names their content type, and has no leases.
-        boolean mayBeExported = body.text("content_type").equals(Optional.of(EtcdTransaction.CONTENT_TYPE)) && !body.has("lease");
+        boolean mayBeExported =
+                body.text("content_type").equals(Optional.of(EtcdTransaction.CONTENT_TYPE)) && !body.has("lease");
         Bytes value = body.value(mayBeExported ? Limits.ETCD_VALUE_BYTES_MAX : Limits.VALUE_BYTES_MAX);
         if (value.size() > Limits.VALUE_BYTES_MAX) {
             return EtcdTransaction.of(new EtcdTransaction.Request.Put(key, Optional.of(value), Optional.of(0L), false));
         }
-        return new Command.Put(key, value, TransactionReader.contentType(body), TransactionReader.lease(body), Precondition.NONE);
+        return new Command.Put(
+                key, value, TransactionReader.contentType(body), TransactionReader.lease(body), Precondition.NONE);
     }
 
     /** Writes the line that {@link #read} turns into this key again. */

@@ -119,7 +119,12 @@ final class LedgerSnapshots {
     }
 
     private Answer load(
-            ApiRequest request, String ledger, SnapshotUpload upload, WriteHeaders companions, boolean failIfExists, Duration timeout)
+            ApiRequest request,
+            String ledger,
+            SnapshotUpload upload,
+            WriteHeaders companions,
+            boolean failIfExists,
+            Duration timeout)
             throws IOException {
         long count = verified(upload.source());
         long restored = 0;
@@ -130,9 +135,11 @@ final class LedgerSnapshots {
             do {
                 List<LedgerEntry> piece = pieces.from(at);
                 Command command = new LedgerCommand.LoadEntries(ledger, at, piece);
-                Result result = request.replica().submit(companions.part(command, request, upload.fingerprint(), at), timeout);
+                Result result =
+                        request.replica().submit(companions.part(command, request, upload.fingerprint(), at), timeout);
                 replayed |= Outcomes.isReplay(result);
-                if (at == 0 && Outcomes.first(result) instanceof Result.Decided(Outcome.LedgerMoved there, long revision)) {
+                if (at == 0
+                        && Outcomes.first(result) instanceof Result.Decided(Outcome.LedgerMoved there, long revision)) {
                     at = Math.min(there.count(), count);
                     last = Math.max(there.count(), last);
                     requireBeginning(request, ledger, upload.source(), at, failIfExists, replayed, timeout);
@@ -177,10 +184,12 @@ final class LedgerSnapshots {
     private void requireBeginning(
             ApiRequest request,
             String ledger,
-            LedgerSnapshot.Source archive, long common,
+            LedgerSnapshot.Source archive,
+            long common,
             boolean failIfExists,
             boolean replayed,
-            Duration timeout) throws IOException {
+            Duration timeout)
+            throws IOException {
         Hash root = rootOf(archive, common);
         ReadLevel newest = new ReadLevel(false, 0, java.util.Optional.empty(), timeout);
         try (OpenRead read = newest.open(request.replica())) {

@@ -59,7 +59,8 @@ record SnapshotUpload(LedgerSnapshot.Source source, Bytes fingerprint, Closeable
     }
 
     /** @return the hash of the body */
-    private static Bytes store(Request request, FileChannel file, FileStore disk, LongSupplier nanos) throws IOException {
+    private static Bytes store(Request request, FileChannel file, FileStore disk, LongSupplier nanos)
+            throws IOException {
         MessageDigest digest = Sha256.begin();
         OutputStream out = Channels.newOutputStream(file);
         byte[] buffer = new byte[BUFFER_BYTES];

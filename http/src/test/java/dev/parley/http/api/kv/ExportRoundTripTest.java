@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.replica.SingleNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -21,8 +22,8 @@ final class ExportRoundTripTest {
     void whatOnlyEtcdsApiCanStoreLoadsAgain() {
         Map<String, String> keys =
                 Map.of("large", "x".repeat(1_200_000), "controls", "\1".repeat(1_500_000), "with\0nul", "1");
-        try (TestServer server = TestServer.start()) {
-            server.node().useNewestFormat();
+        try (SingleNode node = SingleNode.forLargeValues();
+                TestServer server = TestServer.start(node.replica(), System::nanoTime)) {
             keys.forEach((key, value) -> assertEquals(
                     200,
                     server.post("/v3/kv/put", "{\"key\":\"" + base64(key) + "\",\"value\":\"" + base64(value) + "\"}")
@@ -40,7 +41,8 @@ final class ExportRoundTripTest {
 
     @Test
     void aLedgerThatIsTooLargeForMemoryLoadsAgain() {
-        try (TestServer server = TestServer.start()) {
+        try (TestServer server = TestServer.start();
+                TestServer other = TestServer.start()) {
             String entry = "{\"key\":\"k\",\"value\":\"" + "x".repeat(1_000_000) + "\"}";
             for (int i = 0; i < 34; i++) {
                 server.post("/v1/ledgers/wide/entries?timeout=60s", entry);
@@ -50,12 +52,15 @@ final class ExportRoundTripTest {
             String target = "/v1/ledgers/copy/snapshot?timeout=60s";
 
             snapshot[snapshot.length - 100] ^= 1;
-            assertEquals(422, server.send("PUT", target, snapshot).status());
-            assertEquals(0, server.get("/v1/ledgers/copy/root").json().get("count").asLong());
+            assertEquals(422, other.send("PUT", target, snapshot).status());
+            assertEquals(
+                    0, other.get("/v1/ledgers/copy/root").json().get("count").asLong());
             snapshot[snapshot.length - 100] ^= 1;
-            assertEquals(200, server.send("PUT", target, snapshot).status());
+            assertEquals(200, other.send("PUT", target, snapshot).status());
 
-            assertEquals(server.get("/v1/ledgers/wide/root").json(), server.get("/v1/ledgers/copy/root").json());
+            assertEquals(
+                    server.get("/v1/ledgers/wide/root").json(),
+                    other.get("/v1/ledgers/copy/root").json());
         }
     }
 }

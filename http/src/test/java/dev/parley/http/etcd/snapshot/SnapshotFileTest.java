@@ -160,7 +160,8 @@ class SnapshotFileTest {
                 long checksum = BoltFormat.checksum(database.slice(meta, PAGE));
                 database.putLong(meta + BoltFormat.PAGE_HEAD_BYTES + BoltFormat.META_CHECKED_BYTES, checksum);
             }
-            writeWithChecksum(Arrays.copyOf(database.array(), round % 10 == 0 ? random.nextInt(sound.length) : sound.length));
+            writeWithChecksum(
+                    Arrays.copyOf(database.array(), round % 10 == 0 ? random.nextInt(sound.length) : sound.length));
             try (SnapshotReader reader = SnapshotReader.open(file(), directory)) {
                 reader.leases();
                 reader.users();

@@ -70,7 +70,12 @@ public final class AccessFile {
 
     public static String firstLine(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return TextFile.decode(file.toString(), in.readNBytes(BYTES_MAX)).strip().lines().findFirst().orElse("").strip();
+            return TextFile.decode(file.toString(), in.readNBytes(BYTES_MAX))
+                    .strip()
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip();
         } catch (ConfigException otherEncoding) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(otherEncoding.getMessage()));
         } catch (IOException failure) {

@@ -49,7 +49,13 @@ public record NodeRequest(
         this(nodes, method, path, body, headers, ANSWERS_WITHIN);
     }
 
-    public NodeRequest(List<NodeUrl> nodes, String method, String path, byte[] body, Map<String, String> headers, Duration answersWithin) {
+    public NodeRequest(
+            List<NodeUrl> nodes,
+            String method,
+            String path,
+            byte[] body,
+            Map<String, String> headers,
+            Duration answersWithin) {
         this(nodes, method, path, body, headers, answersWithin, Optional.empty());
     }
 

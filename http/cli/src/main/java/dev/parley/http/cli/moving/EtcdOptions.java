@@ -45,7 +45,8 @@ public final class EtcdOptions {
         Optional<String> login = inUrl.find() && user.isEmpty()
                 ? Optional.of(percentDecoded(inUrl.group(1)))
                 : given(user, environment, "ETCDCTL_USER");
-        var gateway = new HttpGateway("etcd", Endpoint.nodes("--from", inUrl.replaceAll("")), tls(environment), Map::of);
+        var gateway =
+                new HttpGateway("etcd", Endpoint.nodes("--from", inUrl.replaceAll("")), tls(environment), Map::of);
         if (login.isEmpty()) {
             return gateway;
         }
@@ -66,12 +67,14 @@ public final class EtcdOptions {
 
     /** Empty when nothing is given; then etcd is reached with the same files as Parley. */
     private Optional<SSLContext> tls(Map<String, String> environment) {
-        Optional<Path> trusted = given(authorities, environment, "ETCDCTL_CACERT").map(Path::of);
+        Optional<Path> trusted =
+                given(authorities, environment, "ETCDCTL_CACERT").map(Path::of);
         Optional<CredentialFiles> own = given(certificate, environment, "ETCDCTL_CERT")
                 .map(file -> new CredentialFiles(
                         Path.of(file),
                         Path.of(given(key, environment, "ETCDCTL_KEY").orElse(file)),
-                        given("", environment, "PARLEY_CERTIFICATE_PASSWORD_FILE").map(Path::of)));
+                        given("", environment, "PARLEY_CERTIFICATE_PASSWORD_FILE")
+                                .map(Path::of)));
         if (trusted.isEmpty() && own.isEmpty()) {
             return Optional.empty();
         }

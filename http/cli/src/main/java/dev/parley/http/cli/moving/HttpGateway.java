@@ -30,7 +30,8 @@ import javax.net.ssl.SSLContext;
  * @param tls empty: the default of this process
  * @param credentials the headers that identify the user
  */
-public record HttpGateway(String program, List<NodeUrl> urls, Optional<SSLContext> tls, Supplier<Map<String, String>> credentials)
+public record HttpGateway(
+        String program, List<NodeUrl> urls, Optional<SSLContext> tls, Supplier<Map<String, String>> credentials)
         implements Gateway {
     private static final ObjectReader ONE_OF_SEVERAL =
             Endpoint.JSON.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -80,7 +81,8 @@ public record HttpGateway(String program, List<NodeUrl> urls, Optional<SSLContex
     private CommandFailure refused(String path, NodeRequest.Refusal refusal) {
         JsonNode json = Endpoint.readJson(refusal.body());
         String why = json.path("message")
-                .asText(json.path("detail").asText(refusal.status() == 401 ? UNAUTHENTICATED : "HTTP " + refusal.status()));
+                .asText(json.path("detail")
+                        .asText(refusal.status() == 401 ? UNAUTHENTICATED : "HTTP " + refusal.status()));
         String message = path + " was refused by " + program + ": " + why;
         if (isEtcd() && refusal.status() == 404 && !json.has("message")) {
             message = "etcd serves no JSON gateway at /v3, which is off by default with --config-file; set"

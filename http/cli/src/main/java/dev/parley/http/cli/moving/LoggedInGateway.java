@@ -18,13 +18,19 @@ final class LoggedInGateway implements Gateway {
     LoggedInGateway(HttpGateway anonymous, String user, String password) {
         this.anonymous = anonymous;
         this.withToken = new HttpGateway(anonymous.program(), anonymous.urls(), anonymous.tls(), () -> token);
-        this.login = Endpoint.JSON.createObjectNode().put("name", user).put("password", password).toString();
+        this.login = Endpoint.JSON
+                .createObjectNode()
+                .put("name", user)
+                .put("password", password)
+                .toString();
         logIn();
     }
 
     private void logIn() {
         try {
-            token = Map.of("Authorization", anonymous.ask("/v3/auth/authenticate", login).path("token").asText());
+            token = Map.of(
+                    "Authorization",
+                    anonymous.ask("/v3/auth/authenticate", login).path("token").asText());
         } catch (MovingFailure failure) {
             if (!String.valueOf(failure.getMessage()).contains("authentication is not enabled")) {
                 throw failure;

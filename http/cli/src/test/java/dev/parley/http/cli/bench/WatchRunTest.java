@@ -16,7 +16,10 @@ final class WatchRunTest {
             server.node().useNewestFormat();
             server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}");
             String header = "Authorization: Bearer "
-                    + server.post("/v1/access/tokens", "{\"user\":\"ann\"}").json().get("token").asText();
+                    + server.post("/v1/access/tokens", "{\"user\":\"ann\"}")
+                            .json()
+                            .get("token")
+                            .asText();
             server.put("/v1/access", "{\"mode\":\"enforce\"}");
             var plan = new WatchBench.Plan(
                     List.of(new InetSocketAddress("127.0.0.1", server.port())),
