@@ -36,7 +36,7 @@ public interface ProcessHost extends AutoCloseable {
      * Stops everything, side by side, what is being stopped already in less time, too; returns when nothing runs or the time
      * is over. Kills are sent within that time; the wait for them to take effect counts only time in which this node was running.
      *
-     * @return what still runs
+     * @return those of the stopped instances that still run
      */
     List<Held> stopAll(Duration within);
 

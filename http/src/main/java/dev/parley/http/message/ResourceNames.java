@@ -10,7 +10,15 @@ public final class ResourceNames {
     private static final String RULE =
             "A name is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.";
 
+    private static final Pattern BELOW_A_NAME =
+            Pattern.compile("/v1/(locks|semaphores|elections|processes|hooks|ledgers|channels|groups|chat/rooms|access/users|access/roles)/[^/]+/.+");
+
     private ResourceNames() {}
+
+    /** A sentence to append for a path without a route if the likely cause is a slash in a name, and otherwise nothing. */
+    public static String slashHint(String path) {
+        return BELOW_A_NAME.matcher(path).matches() ? " A name cannot contain a slash." : "";
+    }
 
     /** @param raw a percent-encoded segment. @throws Problem when it is no name */
     public static String ofPath(String raw) {

@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import dev.parley.http.message.ResourceNames;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.api.answer.Outcomes;
@@ -164,7 +165,7 @@ final class RequestDispatcher {
         void refuseUnknownPath() {
             send(() -> {
                 authenticate(Optional.empty());
-                throw Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no resource under " + request.path() + ".");
+                throw Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no resource under " + request.path() + "." + ResourceNames.slashHint(request.path()));
             });
         }
 

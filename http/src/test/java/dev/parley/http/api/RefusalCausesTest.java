@@ -38,6 +38,12 @@ class RefusalCausesTest {
     }
 
     @Test
+    void aSlashInANameIsNamedAsTheCause() {
+        assertDetail("cannot contain a slash", server.post("/v1/locks/jobs/nightly", "{}"));
+        assertDetail("A name is 1 to 128", server.post("/v1/locks/jobs%2Fnightly", "{}"));
+    }
+
+    @Test
     void aDurationMayBeGivenInDays() {
         assertEquals(
                 "24h",

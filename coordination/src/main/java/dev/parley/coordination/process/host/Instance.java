@@ -264,7 +264,7 @@ final class Instance {
         };
     }
 
-    boolean isStopping() {
+    private boolean isStopping() {
         return stopAtNanos.get().isPresent();
     }
 

@@ -116,7 +116,8 @@ public final class Supervisor implements ProcessHost {
     public List<Held> stopAll(Duration within) {
         Duration toKill = within.dividedBy(KILL_SHARE);
         Duration asked = within.minus(toKill);
-        CompletableFuture<?>[] stops = instances.values().stream()
+        List<Instance> stopping = List.copyOf(instances.values());
+        CompletableFuture<?>[] stops = stopping.stream()
                 .map(instance -> instance.stop(asked).toCompletableFuture())
                 .toArray(CompletableFuture[]::new);
         CompletableFuture<Void> stopped = CompletableFuture.allOf(stops);
@@ -125,23 +126,32 @@ public final class Supervisor implements ProcessHost {
                 .join();
         if (!stopped.isDone()) {
             // The kills go out on time, whatever the load. Only the wait for their effect stretches on a busy node.
-            instances.values().stream().filter(Instance::isStopping).forEach(Instance::killNow);
-            awaitExits(stopped, toKill);
+            stopping.forEach(Instance::killNow);
+            awaitExits(stopping, stopped, toKill);
         }
-        return held();
+        return stillRunning(stopping);
+    }
+
+    /** Leaves out instances that were started in the meantime: nobody asked those to stop. */
+    private List<Held> stillRunning(List<Instance> stopping) {
+        return stopping.stream()
+                .filter(instance -> instance.equals(instances.get(instance.held().name())))
+                .map(Instance::held)
+                .sorted(Comparator.comparing(Held::name))
+                .toList();
     }
 
     /**
      * Waits for as long as instances keep exiting. The time is measured on a virtual thread, because the instances' threads are virtual
      * too and queue behind the same requests.
      */
-    private void awaitExits(CompletableFuture<Void> stopped, Duration timeout) {
+    private void awaitExits(List<Instance> stopping, CompletableFuture<Void> stopped, Duration timeout) {
         CompletableFuture<Boolean> waited = new CompletableFuture<>();
         around.aside("exits", waited, () -> {
             int before;
             do {
-                before = instances.size();
-            } while (!RunningTime.await(stopped::isDone, timeout, nanos) && instances.size() < before);
+                before = stillRunning(stopping).size();
+            } while (!RunningTime.await(stopped::isDone, timeout, nanos) && stillRunning(stopping).size() < before);
             return true;
         });
         RunningTime.await(waited::isDone, VIRTUAL_THREADS_STUCK_AFTER, nanos);

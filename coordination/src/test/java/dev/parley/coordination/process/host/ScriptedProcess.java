@@ -15,6 +15,7 @@ final class ScriptedProcess implements RunningProcess {
     final LogSink output;
     volatile Optional<byte[]> state = Optional.empty();
     volatile boolean killed;
+    volatile boolean askedToStop;
     private final boolean deaf;
     private final boolean immortal;
 
@@ -31,6 +32,7 @@ final class ScriptedProcess implements RunningProcess {
 
     @Override
     public Optional<byte[]> stop(Duration within) {
+        askedToStop = true;
         if (!deaf) {
             exit.complete(new InstanceExit.Finished());
             return state;

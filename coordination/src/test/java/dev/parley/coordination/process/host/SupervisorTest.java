@@ -1,5 +1,6 @@
 package dev.parley.coordination.process.host;
 
+import java.util.concurrent.CompletableFuture;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -260,6 +261,21 @@ class SupervisorTest {
             assertEquals(List.of(), starved.stopAll(Duration.ofSeconds(20)));
             assertEquals(List.of(), halts);
         }
+    }
+
+    @Test
+    void anInstanceStartedDuringASlowStopIsNotReportedAsHanging() {
+        kind.deaf = true;
+        supervisor.start(assignment("slow", RestartPolicy.PERMANENT, 5), TestProcesses.NO_EFFECTS);
+        ScriptedProcess slow = kind.next();
+        awaitChanges("slow", new Starting(0), new Running(0));
+        CompletableFuture<List<Held>> left = CompletableFuture.supplyAsync(() -> supervisor.stopAll(LONG));
+        await().atMost(LONG).until(() -> slow.askedToStop);
+
+        supervisor.start(assignment("later", RestartPolicy.PERMANENT, 5), TestProcesses.NO_EFFECTS);
+        slow.exit.complete(new InstanceExit.Finished());
+
+        assertEquals(List.of(), left.join());
     }
 
     @Test

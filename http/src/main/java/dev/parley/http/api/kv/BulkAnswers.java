@@ -1,5 +1,6 @@
 package dev.parley.http.api.kv;
 
+import dev.parley.store.data.MemoryAccount;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.Outcome;
@@ -32,6 +33,11 @@ final class BulkAnswers {
     private static final long UNWRITTEN_MAX = 4_000_000;
     private static final int PROBLEMS_MAX = 50_000;
 
+    private static final int PROBLEM_BYTES = 400;
+
+    /** Enough for the lines in flight. */
+    private static final long UNCOUNTED_BACKLOG_BYTES = 2L * IN_FLIGHT_MAX * Long.BYTES;
+
     private static final long PENDING = 0;
     private static final long PROBLEM = -1;
     private static final long PASSED = -2;
@@ -61,8 +67,17 @@ final class BulkAnswers {
     private final BulkRoom room;
     private final long load;
 
-    /** @param room shared with the other loads */
-    BulkAnswers(BulkRoom room) {
+    private final MemoryAccount memory;
+
+    /** Confined to the reader. */
+    private long reservedBytes;
+
+    /**
+     * @param room shared with the other loads
+     * @param memory for the answers that the client has not read yet
+     */
+    BulkAnswers(BulkRoom room, MemoryAccount memory) {
+        this.memory = memory;
         this.room = room;
         this.load = room.begin();
     }
@@ -137,6 +152,7 @@ final class BulkAnswers {
         }
         long number = read.get() + 1;
         if (number > 1 && (number - 1) % Chunk.LINES == 0) {
+            reserveBacklog();
             Chunk next = new Chunk();
             reading.next = next;
             reading = next;
@@ -146,6 +162,20 @@ final class BulkAnswers {
         room.sent(bytes);
         read.set(number);
         return new Line(reading, number, bytes);
+    }
+
+    /** Counts the unread answers against the memory of all requests. If that is used up, waits until the client has caught up. */
+    private void reserveBacklog() {
+        long backlogBytes = (read.get() - written.get()) * Long.BYTES + (long) problems.size() * PROBLEM_BYTES;
+        long needed = Math.max(0, backlogBytes - UNCOUNTED_BACKLOG_BYTES);
+        if (needed <= reservedBytes) {
+            memory.release(reservedBytes - needed);
+            reservedBytes = needed;
+        } else if (memory.take(needed - reservedBytes)) {
+            reservedBytes = needed;
+        } else {
+            reader.await(() -> givenUp || read.get() - written.get() < Chunk.LINES);
+        }
     }
 
     private boolean isFull() {

@@ -75,12 +75,13 @@ public final class BulkResource implements Resource {
         private final ApiRequest request;
         private final WriteHeaders companions;
         private final Duration timeout;
-        private final BulkAnswers answers = new BulkAnswers(room);
+        private final BulkAnswers answers;
 
         Load(ApiRequest request, WriteHeaders companions, Duration timeout) {
             this.request = request;
             this.companions = companions;
             this.timeout = timeout;
+            this.answers = new BulkAnswers(room, request.heap().account());
         }
 
         @Override
