@@ -56,7 +56,7 @@ public final class AccessFile {
     /** The header in the file. */
     public static Map<String, String> headers(Path file) {
         String line = firstLine(file);
-        if (!line.startsWith(BEGINNING)) {
+        if (!line.startsWith(BEGINNING) || !line.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             throw new CommandFailure(ExitCode.USAGE, file + " must hold one line: " + BEGINNING + "parley_…");
         }
         return Map.of(HEADER, line.substring(HEADER.length() + 2));
