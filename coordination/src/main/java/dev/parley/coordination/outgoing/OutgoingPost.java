@@ -77,10 +77,7 @@ public final class OutgoingPost implements AutoCloseable {
     public OutgoingAnswer send(URI url, String sender, Map<String, String> headers, byte[] body, Patience patience)
             throws IOException, TimeoutException, InterruptedException {
         HttpClient http = client();
-        UrlHost host = UrlHost.of(url).orElseThrow(() -> new IOException("the URL has no host"));
-        Request request = http.newRequest(URI.create(url.toASCIIString()))
-                .host(host.name())
-                .port(host.port())
+        Request request = newRequest(http, URI.create(url.toASCIIString()))
                 .method(HttpMethod.POST)
                 .body(new BytesRequestContent("application/json", body))
                 .headers(fields -> {
@@ -104,6 +101,18 @@ public final class OutgoingPost implements AutoCloseable {
             answer.cancel(false);
             var unused = connection.thenAccept(Connection::close);
         }
+    }
+
+    /** Jetty refuses a URI whose host name has an underscore, but accepts the same name when it is set separately. */
+    private static Request newRequest(HttpClient http, URI url) throws IOException {
+        if (url.getHost() != null) {
+            return http.newRequest(url);
+        }
+        UrlHost host = UrlHost.of(url).orElseThrow(() -> new IOException("the URL has no host"));
+        String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
+        return http.newRequest(URI.create(url.getScheme() + "://placeholder.invalid" + url.getRawPath() + query))
+                .host(host.name())
+                .port(host.port());
     }
 
     private synchronized HttpClient client() throws IOException {

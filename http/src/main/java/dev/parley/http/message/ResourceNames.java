@@ -10,8 +10,8 @@ public final class ResourceNames {
     private static final String RULE =
             "A name is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.";
 
-    private static final Pattern BELOW_A_NAME =
-            Pattern.compile("/v1/(locks|semaphores|elections|processes|hooks|ledgers|channels|groups|chat/rooms|access/users|access/roles)/[^/]+/.+");
+    private static final Pattern BELOW_A_NAME = Pattern.compile(
+            "/v1/(locks|semaphores|elections|processes|hooks|ledgers|channels|groups|chat/rooms|access/users|access/roles)/[^/]+/.+");
 
     private ResourceNames() {}
 

@@ -1,6 +1,5 @@
 package dev.parley.http.server;
 
-import dev.parley.http.message.ResourceNames;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.api.answer.Outcomes;
@@ -22,6 +21,7 @@ import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
+import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.WebSocketHandshake;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.DamagedTables;
@@ -165,7 +165,9 @@ final class RequestDispatcher {
         void refuseUnknownPath() {
             send(() -> {
                 authenticate(Optional.empty());
-                throw Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no resource under " + request.path() + "." + ResourceNames.slashHint(request.path()));
+                throw Problem.of(
+                        ProblemType.NO_SUCH_ROUTE,
+                        "There is no resource under " + request.path() + "." + ResourceNames.slashHint(request.path()));
             });
         }
 

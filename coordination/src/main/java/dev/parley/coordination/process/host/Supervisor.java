@@ -135,7 +135,8 @@ public final class Supervisor implements ProcessHost {
     /** Leaves out instances that were started in the meantime: nobody asked those to stop. */
     private List<Held> stillRunning(List<Instance> stopping) {
         return stopping.stream()
-                .filter(instance -> instance.equals(instances.get(instance.held().name())))
+                .filter(instance ->
+                        instance.equals(instances.get(instance.held().name())))
                 .map(Instance::held)
                 .sorted(Comparator.comparing(Held::name))
                 .toList();
@@ -151,7 +152,8 @@ public final class Supervisor implements ProcessHost {
             int before;
             do {
                 before = stillRunning(stopping).size();
-            } while (!RunningTime.await(stopped::isDone, timeout, nanos) && stillRunning(stopping).size() < before);
+            } while (!RunningTime.await(stopped::isDone, timeout, nanos)
+                    && stillRunning(stopping).size() < before);
             return true;
         });
         RunningTime.await(waited::isDone, VIRTUAL_THREADS_STUCK_AFTER, nanos);

@@ -19,9 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whatever an access file holds, the result is a header that can be sent, or a refusal that names the file and not the token. */
 class AccessFileFuzzTest {
     private static final String SECRET = "c2VjcmV0c2VjcmV0";
-    private static final List<String> FRAGMENTS = List.of("\r", "\n", "\r\n", "\0", "\uFEFF", " ", "\t", "_", ":", "é", "😀", "\u007F");
+    private static final List<String> FRAGMENTS =
+            List.of("\r", "\n", "\r\n", "\0", "\uFEFF", " ", "\t", "_", ":", "é", "😀", "\u007F");
     private static final List<Charset> CHARSETS = List.of(
-            StandardCharsets.UTF_8, StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE, StandardCharsets.ISO_8859_1);
+            StandardCharsets.UTF_8,
+            StandardCharsets.UTF_8,
+            StandardCharsets.UTF_16,
+            StandardCharsets.UTF_16LE,
+            StandardCharsets.ISO_8859_1);
 
     @TempDir
     Path directory;
@@ -39,7 +44,8 @@ class AccessFileFuzzTest {
                 accepted++;
             } catch (CommandFailure refusal) {
                 String message = String.valueOf(refusal.getMessage());
-                assertTrue(message.contains("fuzzed.access") && !message.contains(SECRET), "case " + i + ": " + message);
+                assertTrue(
+                        message.contains("fuzzed.access") && !message.contains(SECRET), "case " + i + ": " + message);
             }
         }
         assertTrue(accepted > 100 && accepted < 1_900, accepted + " were accepted");
