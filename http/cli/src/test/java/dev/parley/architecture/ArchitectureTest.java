@@ -97,7 +97,8 @@ class ArchitectureTest {
                 .resideInAPackage(COORDINATION)
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage(together(WEB, new String[] {"picocli..", HTTP})));
+                .resideInAnyPackage(
+                        "io.javalin..", "org.eclipse.jetty.server..", "jakarta.servlet..", "picocli..", HTTP));
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Holds this build to what the released one answers. The stories in src/test/resources/released/api have the requests and the
  * answers; the README there says how to read them, and how they are written anew for the next release.
  */
+@Tag("extended")
 final class ReleasedApiTest {
     private static final Path STORIES = Path.of("src", "test", "resources", "released", "api");
     private static final Path REFERENCE = Path.of("../..", "docs", "reference");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class ReleasedCommandLineTest {
 
     /** The one command that is none of picocli's. */
     @Test
+    @Tag("extended")
     void theWordHelpAsksForHelp(@TempDir Path directory) throws InterruptedException {
         try (var help = ReleasedCommandLineProcess.start(
                 System.getProperty("java.class.path"),

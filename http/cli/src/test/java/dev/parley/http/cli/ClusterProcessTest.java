@@ -18,10 +18,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every node shows what was put through any other, and what was acknowledged outlives SIGKILL. */
+@Tag("extended")
 final class ClusterProcessTest {
     @TempDir
     Path directory;
@@ -64,7 +66,7 @@ final class ClusterProcessTest {
             Path snapshots = directory.resolve("data/cluster/n1/zookeeper/version-2");
             ParleyProcess.awaitClosely("ZooKeeper's first files", () -> Files.exists(snapshots) || !cluster.isAlive());
             handles(cluster).forEach(ProcessHandle::destroyForcibly);
-            cluster.awaitExit(Duration.ofSeconds(15));
+            cluster.awaitExit(ParleyProcess.PATIENCE);
         }
     }
 
@@ -90,7 +92,7 @@ final class ClusterProcessTest {
             assertEquals(0, client.get(port + 1, "/livez").status());
 
             cluster.terminate();
-            assertEquals(0, cluster.awaitExit(Duration.ofSeconds(15)));
+            assertEquals(0, cluster.awaitExit(ParleyProcess.PATIENCE));
             assertTrue(handles(cluster).stream().noneMatch(ProcessHandle::isAlive));
         }
     }
@@ -108,7 +110,7 @@ final class ClusterProcessTest {
                 }
             }
             handles(cluster).forEach(ProcessHandle::destroyForcibly);
-            assertEquals(ExitCode.FAILED, cluster.awaitExit(Duration.ofSeconds(15)));
+            assertEquals(ExitCode.FAILED, cluster.awaitExit(ParleyProcess.PATIENCE));
             assertTrue(
                     cluster.err().contains("parley: every node has ended"),
                     cluster.err().toString());

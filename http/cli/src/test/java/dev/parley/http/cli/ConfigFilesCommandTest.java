@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -268,6 +269,7 @@ final class ConfigFilesCommandTest {
     }
 
     @Test
+    @Tag("extended")
     void theExportOfARandomTreeShowsNoDifference() throws IOException {
         int lineForms = 0;
         for (int seed = 0; seed < 30; seed++) {

@@ -98,7 +98,7 @@ class EtcdCasesTest {
             throws IOException, InterruptedException {
         try (var replay = new EtcdReplay("http://127.0.0.1:" + port)) {
             for (RecordedStep step : steps) {
-                List<String> differences = replay.differences(step);
+                List<String> differences = replay.differences(step, different().contains(name + " " + step.number()));
                 if (!differences.isEmpty()) {
                     found.put(name + " " + step.number(), differences);
                 }

@@ -102,11 +102,15 @@ final class EtcdReplay implements AutoCloseable {
         }
     }
 
-    /** Where the answer is not what was recorded. */
-    List<String> differences(RecordedStep step) throws IOException, InterruptedException {
+    /**
+     * Where the answer is not what was recorded.
+     *
+     * @param mayDiffer whether the step is a known difference, so that a recorded message may never come
+     */
+    List<String> differences(RecordedStep step, boolean mayDiffer) throws IOException, InterruptedException {
         JsonNode wanted = step.response();
         List<String> differences = new ArrayList<>();
-        Reply found = perform(step);
+        Reply found = perform(step, mayDiffer);
         if (!step.stream().isEmpty()) {
             wanted = flat(wanted);
             found = new Reply(found.status(), flat(found.content()));
@@ -127,7 +131,7 @@ final class EtcdReplay implements AutoCloseable {
         return recorded.startsWith("$") ? captured.getOrDefault(recorded.substring(1), "") : recorded;
     }
 
-    private Reply perform(RecordedStep step) throws IOException, InterruptedException {
+    private Reply perform(RecordedStep step, boolean mayDiffer) throws IOException, InterruptedException {
         if (step.path().equals("(answer)")) {
             return reply(pending.remove(step.background()).join());
         }
@@ -161,7 +165,7 @@ final class EtcdReplay implements AutoCloseable {
         Stream stream = streams.get(step.stream());
         ArrayNode messages = RecordedStep.JSON.createArrayNode();
         while (events(messages) < events(step.response())) {
-            JsonNode next = stream.next(step.response().toString().contains(NOTHING.asText()));
+            JsonNode next = stream.next(mayDiffer);
             messages.add(next);
             if (next == END || next == NOTHING) {
                 break;

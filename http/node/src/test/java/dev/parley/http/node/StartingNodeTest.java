@@ -141,6 +141,8 @@ final class StartingNodeTest {
             assertFalse(metrics.contains("salaries") || metrics.contains("\"ann\""), metrics);
             assertEquals(401, send("GET " + CHAT).statusCode());
             assertEquals(204, send("PUT /v1/access {\"mode\":\"off\"}", ann).statusCode());
+            // Tables from before this change would rightly keep the next start closed.
+            assertEquals(200, send("GET /v1/backup").statusCode());
         }
         try (Node node = start(false)) {
             assertEquals(200, send("GET " + CHAT).statusCode(), node::missing);

@@ -55,7 +55,7 @@ class OutcomesTest {
                     switch (why) {
                         case NO_RIGHT -> 403;
                         case TOO_LARGE -> 413;
-                        case DISK_FULL -> 507;
+                        case DISK_FULL, ENSEMBLE_QUOTA -> 507;
                         default -> 503;
                     };
             assertEquals(expected, write.status());
