@@ -49,9 +49,4 @@ public final class ResourceNames {
             throw Problem.field(pointer, "This must be a name. " + RULE);
         }
     }
-
-    /** Splits what the placeholders of a path matched into segments, which are still percent-encoded. */
-    public static String[] segments(String rest) {
-        return rest.split("/", -1);
-    }
 }

@@ -1,4 +1,4 @@
-/** The HTTP server: connections, limits, and the way of a request to its resource. Only this package uses Javalin and Jetty. */
+/** The HTTP server: connections, limits, and the way of a request to its resource. Only this package uses Jetty's server. */
 @NullMarked
 package dev.parley.http.server;
 

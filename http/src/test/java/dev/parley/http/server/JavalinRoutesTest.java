@@ -177,6 +177,35 @@ class JavalinRoutesTest {
     }
 
     @Test
+    void bodiesAreChargedToTheHeapShareUntilTheyAreAnswered() {
+        try (TestServer small = TestServer.startWithHeap(500_000)) {
+            assertEquals(
+                    "queue-full",
+                    small.put("/v1/config/large", '"' + "x".repeat(900_000) + '"')
+                            .problem());
+            for (int i = 0; i < 12; i++) {
+                HttpReply reply = small.put("/v1/config/medium" + i, '"' + "x".repeat(50_000) + '"');
+                assertEquals(201, reply.status(), reply::problem);
+            }
+        }
+    }
+
+    @Test
+    void anErrorInAHandlerIsCountedAndAnsweredAsAProblem() {
+        Replica failing = new FixedReplica(
+                submission -> {
+                    throw new StackOverflowError();
+                },
+                new Replica.Reading.Unavailable(Replica.Refusal.NOT_READY));
+        try (TestServer faulty = TestServer.start(failing, System::nanoTime)) {
+            HttpReply reply = faulty.delete("/v1/leases/1");
+
+            assertEquals("internal", reply.problem(), reply::toString);
+            assertEquals(1, faulty.http().faults());
+        }
+    }
+
+    @Test
     void aRequestHasNoCallerUntilItIsAuthenticated() {
         Request.Client client = new Request.Client() {
             @Override
