@@ -10,12 +10,14 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the command line of this build with recordings of the released one. After a release
  * {@code -Dreleased.cli.record=parley-consistency.jar}, with the whole path of the jar, records that one.
  */
+@Tag("extended")
 class ReleasedCommandLineTest {
     private static final Path COMMANDS = Path.of("src/test/resources/released/command-line.txt");
     private static final Path TRANSCRIPT = Path.of("src/test/resources/released/transcript.txt");

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole runs of the backup workload against a stub: the honest one must pass, each broken one must be found invalid. */
+@Tag("extended")
 class BackupRunTest {
     /** Backups are taken after 50, 100 and 200 operations. */
     private static final int OPERATIONS = 300;

@@ -9,6 +9,7 @@ import dev.parley.consistency.workload.ChatWorkload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whole runs of the chat workload against a stub: the honest one must pass, each broken one must be found invalid. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class ChatRunTest {
     /** Short, because a stub has every message at once. */
     private static final Duration QUIET = Duration.ofMillis(20);

@@ -7,6 +7,7 @@ import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.run.StubConfig.Bug;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whole runs of the workload {@code config} against a stub: the honest one must pass, each broken one must be found invalid. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class ConfigRunTest {
     private static final int OPERATIONS = 1_200;
 

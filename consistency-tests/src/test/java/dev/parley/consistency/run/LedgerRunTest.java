@@ -7,6 +7,7 @@ import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.run.StubLedgers.Bug;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ledger workload against a stub: the honest one must pass, each broken one must be found invalid. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class LedgerRunTest {
 
     private static RunOutcome run(Bug bug) throws InterruptedException {

@@ -13,6 +13,7 @@ import dev.parley.consistency.json.Json;
 import dev.parley.consistency.run.StubStore.Bug;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is resolved about writes that were never answered must be true, and the absence of a write must prove nothing. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class OutcomeResolverTest {
     /** Works in turns until writes were resolved in this way, because a busy machine makes too few writes in one turn. */
     private static RunOutcome run(StubStore store, String workload, Type wanted) throws InterruptedException {

@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("extended")
 class SuiteTest {
     private static final SuiteRun SET = new SuiteRun("one", "set", List.of());
     private static final SuiteRun REGISTER = new SuiteRun("two", "register", List.of());

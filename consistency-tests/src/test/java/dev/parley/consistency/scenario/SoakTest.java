@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Soaks of a stub. The honest one must be valid, each broken one invalid, and a round that shows nothing must not count. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class SoakTest {
     private static final NodeBuild NO_BUILD = NodeBuild.right(Path.of("/bin/false"), Path.of("none.jar"));
 
