@@ -12,6 +12,8 @@
   <name>Parley consistency</name>
 
   <properties>
+    <!-- The checkers search for a long time, which needs the optimizing compiler. -->
+    <test.jvm.arguments.more/>
     <!-- The toolchain's; see the profile below. -->
     <variants.java>java</variants.java>
   </properties>
