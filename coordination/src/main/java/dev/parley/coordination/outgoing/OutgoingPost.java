@@ -133,7 +133,12 @@ public final class OutgoingPost implements AutoCloseable {
         var threads = new QueuedThreadPool(16, 2);
         threads.setName("outgoing-post");
         threads.setDaemon(true);
-        var tls = new SslContextFactory.Client();
+        var tls = new SslContextFactory.Client() {
+            @Override
+            protected void checkConfiguration() {
+                // Jetty would log a warning for every cipher suite that the JDK allows and that Jetty considers weak.
+            }
+        };
         tls.setSslContext(SSLContext.getDefault());
         tls.setExcludeCipherSuites(); // the JDK's security settings decide
 
