@@ -70,8 +70,7 @@ class NodeResourcesTest {
                 200,
                 server.get("/readyz?verbose&exclude=a&exclude=b&consistency=stale")
                         .status());
-        assertEquals(
-                200, server.get("/livez?verbose=true&exclude=serializable_read").status());
+        assertEquals(400, server.get("/livez?verbose").status());
     }
 
     @Test

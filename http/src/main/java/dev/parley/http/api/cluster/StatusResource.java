@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 
 /** {@code /v1/status}, {@code /livez} and {@code /readyz}: this node, as it sees itself. */
 public final class StatusResource implements Resource {
-    /** Probes written for etcd send these parameters, which mean nothing here. */
+    /** Readiness probes written for etcd send these parameters, which mean nothing here. */
     private static final List<String> IGNORED_BY_PROBES = List.of("verbose", "exclude");
 
     private final HttpConfig config;
@@ -48,7 +48,7 @@ public final class StatusResource implements Resource {
 
     private Answer alive(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        request.params(List.of(), IGNORED_BY_PROBES);
+        request.params(List.of());
         return Answer.json(
                 200, new JsonWriter(16).object().name("alive").bool(true).end());
     }
