@@ -23,19 +23,27 @@ final class ApiDescription {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private static final Map<String, String> STATUSES = Map.of(
-            "101", "The connection becomes a WebSocket",
-            "200", "Done",
-            "201", "Created",
-            "202", "The work goes on",
-            "204", "Done",
-            "302", "It is elsewhere",
-            "304", "It has not changed");
+            "101",
+            "The connection becomes a WebSocket",
+            "200",
+            "OK",
+            "201",
+            "Created",
+            "202",
+            "Accepted; the work continues",
+            "204",
+            "Done; there is no content",
+            "302",
+            "Redirect",
+            "304",
+            "Not modified");
 
     /** @param subject to which it belongs @param notes what the file says of it */
     record Operation(String subject, JsonNode notes) {}
 
     private final JsonNode shared = read("schemas.yaml");
-    private final ShortSchemas schemas = new ShortSchemas(shared.get("types"), shared.get("schemas"));
+    private final ShortSchemas schemas =
+            new ShortSchemas(shared.get("types"), shared.get("schemas"), read("fields.yaml"));
     private final Map<String, Operation> operations = new LinkedHashMap<>();
 
     ApiDescription() {
@@ -95,7 +103,7 @@ final class ApiDescription {
         shared.get("parameters").properties().forEach(each -> parameters.set(each.getKey(), query(each.getKey())));
         shared.get("headers").properties().forEach(each -> parameters.set(each.getKey(), header(each.getKey())));
         ObjectNode problem = components.putObject("responses").putObject("Problem");
-        problem.put("description", "Refused, or nobody knows yet whether it happened: see outcome");
+        problem.put("description", "The request was refused, or its outcome is unknown; see the field outcome");
         problem.putObject("content")
                 .putObject("application/problem+json")
                 .putObject("schema")
@@ -155,6 +163,10 @@ final class ApiDescription {
         ObjectNode operation = JSON.objectNode();
         operation.set("operationId", notes.get("id"));
         operation.set("summary", notes.get("does"));
+        String permissions = DescribedRights.of(route, method, notes);
+        operation.put(
+                "description",
+                notes.has("needs") ? permissions + " " + notes.get("needs").asText() : permissions);
         operation.putArray("tags").add(described.subject());
         ArrayNode parameters = parameters(route, method, notes);
         if (!parameters.isEmpty()) {

@@ -10,16 +10,31 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  *
  * @param types JSON Schemas by name, which are written out where they are used
  * @param schemas in the short notation by name, to which others refer
+ * @param fields the descriptions of the fields, as {@code openapi/fields.yaml} has them
  */
-record ShortSchemas(JsonNode types, JsonNode schemas) {
+record ShortSchemas(JsonNode types, JsonNode schemas, JsonNode fields) {
     static final String REFERENCE = "#/components/schemas/";
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     ObjectNode all() {
         ObjectNode all = JSON.objectNode();
-        schemas.properties().forEach(schema -> all.set(schema.getKey(), of(schema.getValue())));
+        schemas.properties()
+                .forEach(schema -> all.set(schema.getKey(), described(schema.getKey(), of(schema.getValue()))));
         return all;
+    }
+
+    private ObjectNode described(String name, ObjectNode schema) {
+        JsonNode own = fields.path("schemas").path(name);
+        schema.path("properties").properties().forEach(field -> {
+            JsonNode description = own.has(field.getKey())
+                    ? own.get(field.getKey())
+                    : fields.path("common").get(field.getKey());
+            if (description != null) {
+                ((ObjectNode) field.getValue()).set("description", description);
+            }
+        });
+        return schema;
     }
 
     ObjectNode of(JsonNode notation) {

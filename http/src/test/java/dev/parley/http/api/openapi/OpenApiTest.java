@@ -164,6 +164,32 @@ class OpenApiTest {
     }
 
     @Test
+    void everyFieldHasADescription() {
+        List<String> undescribed = new ArrayList<>();
+        document.at("/components/schemas")
+                .properties()
+                .forEach(schema -> schema.getValue().path("properties").properties().stream()
+                        .filter(field ->
+                                field.getValue().path("description").asText().isBlank())
+                        .forEach(field -> undescribed.add(schema.getKey() + "." + field.getKey())));
+        assertEquals(List.of(), undescribed, "describe these in openapi/fields.yaml");
+    }
+
+    @Test
+    void anOperationNamesThePermissionThatItsRouteDeclares() {
+        JsonNode paths = document.get("paths");
+        assertEquals(
+                "Needs `write config` on the path.",
+                paths.get("/v1/config/{path}").at("/put/description").asText());
+        assertEquals(
+                "Needs `read key` on the selected range.",
+                paths.get("/v1/kv").at("/get/description").asText());
+        assertEquals(
+                "Needs no credentials.",
+                paths.get("/livez").at("/get/description").asText());
+    }
+
+    @Test
     void everySchemaIsOne() {
         JsonSchema rules = SCHEMAS.getSchema(SchemaLocation.of(SchemaId.V202012));
         List<JsonNode> schemas = new ArrayList<>(document.findValues("schema"));

@@ -1,0 +1,699 @@
+# What the fields of schemas.yaml mean. A field has the description under its schema, or else the common one for its name.
+
+common:
+  after_ms: How many milliseconds after the commit the member applied the change
+  at: When it happened
+  author: "Who made the change: the authenticated user, or else the header Parley-Author"
+  candidate: The name of the candidate, 1 to 128 characters
+  comment: A comment for the history, up to 1,000 characters
+  content: The content from which the leaf's hash is computed
+  content_type: The media type of the value
+  context: The name of the ledger
+  create_revision: The revision that created the key
+  delete: True if the change deletes the entry
+  disk: Present while the node's disk is nearly full
+  expires_at: When the token expires, or null if it never does
+  filtered: True if the response omits whatever the user may not read
+  group: The name of the group
+  hash: The SHA-256 hash of the entry, in hexadecimal
+  index: The position of the leaf in the tree, starting at 0
+  key: The key
+  key_base64: The key in Base64, for keys that are not valid UTF-8
+  last_failure: Why the process last failed, or null if it has not failed
+  last_sequence: The sequence number of the ledger's newest entry
+  leaf: The hash of the leaf, in hexadecimal
+  lease: The id of the lease that it is attached to
+  mod_revision: The revision that last changed the key
+  more: True if another page follows
+  next: Pass this as the parameter after to get the next page
+  owner: The name of the holder, 1 to 128 characters
+  paths: The configuration paths that the change affects
+  permissions: The role's permissions, such as read key orders/*
+  prev: The previous version, if the request asked for it and the history still has it
+  proposal: The id of the proposal on which the members voted
+  revision: The store revision that the response reflects
+  roles: The names of the user's roles
+  room: The name of the chat room
+  root: The root hash of the Merkle tree, in hexadecimal
+  sequence: The number of the entry in its ledger, starting at 1
+  split: The number of parts, if the operation was split across several revisions
+  stamp: A Lamport timestamp
+  token: The fencing token, which is greater than that of every earlier grant
+  unchanged: Refuses the change if certain entries have changed since a revision
+  value: The value as text
+  value_base64: The value in Base64, as an alternative to value
+  version: The number of puts since the key was created
+  votes: The votes, by the name of the member
+  wait: How long to wait in the queue, up to 5m; the default is 0s
+
+schemas:
+  Problem:
+    type: A URN that identifies the kind of error
+    title: A short summary of the kind of error
+    status: The HTTP status
+    detail: What went wrong with this request
+    outcome: For writes, not-applied if nothing changed, or unknown if the write may have been applied
+    field: The parameter, header or JSON pointer that caused the error
+    request_id: The id under which the node logs the request
+    node: The node that responded
+  KeyItem:
+    excerpt: The part of the value that matched the parameter contains
+  KeyFolder:
+    prefix: The prefix that a group of keys shares, up to and including the delimiter
+  KeyPage:
+    items: The keys and, with a delimiter, the groups of keys
+  KeyCount:
+    count: The number of keys in the range
+  Written:
+    revision: The revision of the write
+    created: True if the key did not exist before
+  History:
+    items: The versions, newest first
+    next: Pass this as the parameter before to get the next page
+  KeyVersion:
+    revision: The revision of the change
+    type: put or delete
+    node: The node through which the change was made
+  KeyChanges:
+    revision: The revision of the changes
+    events: The changes; empty if the wait timed out
+    next: Pass this as the parameter from to continue
+  KeyChange:
+    type: put or delete
+  Watch:
+    id: The id of the watch on this node
+    kind: sse, long-poll or websocket
+    range: What is being watched
+    delivered_revision: The revision up to which changes have been delivered
+    lag_revisions: How many revisions the watch is behind
+    since: When the watch was opened
+  Transaction:
+    compare: The comparisons, all of which must be true for the transaction to succeed
+    success: The operations to run if all comparisons are true, up to 128
+    failure: The operations to run otherwise, up to 128
+  Comparison:
+    target: "What to compare: value, version, create_revision or mod_revision"
+    op: "The operator: =, !=, < or >"
+    value: The operand if the target is value
+    version: The operand if the target is version
+    create_revision: The operand if the target is create_revision
+    mod_revision: The operand if the target is mod_revision
+  Operation:
+    put: Stores a value
+    get: Reads one key
+    delete: Deletes a key or a range
+    range: Reads a range
+  KeyRange:
+    key: Selects one key
+    prefix: Selects the keys with this prefix
+    start: The start of the range, inclusive
+    end: The end of the range, exclusive
+    limit: The maximum number of keys to read
+  TransactionDone:
+    succeeded: True if all comparisons were true
+    results: One result for each operation of the branch that ran
+  KeyRead:
+    item: The key, or null if it does not exist
+  RangeDeleted:
+    deleted: The number of deleted keys
+  RangeRead:
+    items: The keys in the range
+    more: True if the range has more keys than were returned
+  OperationDone:
+    put: The result of a put
+    get: The result of a get
+    delete: The result of a delete
+    range: The result of a range read
+  Quota:
+    name: The prefix, followed by a star
+    keys: The maximum number of keys
+    bytes: The maximum total size of the keys and their values, in bytes
+    keys_used: The current number of keys
+    bytes_used: The current size of the keys and their values, in bytes
+    counting: True while existing keys are still being counted, during which the quota refuses nothing
+    revision: The revision that last changed the quota
+  QuotaStored:
+    name: The prefix, followed by a star
+    keys: The maximum number of keys
+    bytes: The maximum total size of the keys and their values, in bytes
+    revision: The revision that last changed the quota
+  Lease:
+    id: The id of the lease
+    ttl: The time to live, 1s to 24h
+    remaining: The time until the lease expires, which can be up to 5 s out of date
+    keys: The keys that are attached to the lease
+  WatchList:
+    count: The number of open watches
+    items: The open watches, oldest first
+  KeysDeleted:
+    deleted: The number of deleted keys
+  QuotaWish:
+    keys: The maximum number of keys
+    bytes: The maximum total size of the keys and their values, in bytes
+  QuotaList:
+    quotas: The quotas
+  LeaseWish:
+    ttl: The time to live, 1s to 24h
+  LeasePage:
+    items: The leases, oldest first
+  LockWish:
+    ttl: Creates a lease with this time to live; give either ttl or lease
+    lease: The id of an existing lease; give either ttl or lease
+    mode: exclusive (default) or shared
+  SemaphoreWish:
+    ttl: Creates a lease with this time to live; give either ttl or lease
+    lease: The id of an existing lease; give either ttl or lease
+    permits: How many permits to acquire; the default is 1
+    limit: The total number of permits, 1 to 1,000, which must be the same for all clients
+  Candidacy:
+    ttl: Creates a lease with this time to live; give either ttl or lease
+    lease: The id of an existing lease; give either ttl or lease
+    value: The value that the leader publishes, up to 4,096 bytes
+  Lock:
+    name: The name of the lock or semaphore
+    owner: The name that the client gave
+    mode: exclusive or shared
+  Permits:
+    name: The name of the lock or semaphore
+    owner: The name that the client gave
+    permits: The number of permits
+    limit: The semaphore's total number of permits
+  Elected:
+    name: The name of the election
+    value: The value that the leader publishes
+  Holders:
+    name: The name of the lock or semaphore
+    limit: The semaphore's total number of permits
+    holders: The current holders
+    waiting: The waiting clients, in queue order
+  Holder:
+    owner: The name that the client gave
+    mode: exclusive or shared
+    permits: The number of permits
+    since: When the lock was granted
+  Waiter:
+    owner: The name that the client gave
+    mode: exclusive or shared
+    permits: The number of permits
+  LockPage:
+    items: The locks or semaphores that are in use, sorted by name
+  GuardStored:
+    name: The name of the lock
+    id: The id of the guard
+    prefix: Only holders of the lock may write keys with this prefix
+  Election:
+    name: The name of the election
+    leader: The leader, or null if there is none
+    waiting: The waiting candidates, in queue order
+  Leader:
+    value: The value that the leader publishes
+    since: When the leader was elected
+  GuardWish:
+    prefix: Only holders of the lock may write keys with this prefix
+  Guard:
+    id: The id of the guard
+    prefix: Only holders of the lock may write keys with this prefix
+  GuardList:
+    name: The name of the lock
+    guards: The lock's guards
+  ElectionPage:
+    items: The elections that are in use, sorted by name
+  ConfigChange:
+    path: The path of the entry
+    value: The new JSON value
+  RolloutChange:
+    path: The path of the entry
+    value: The new JSON value
+    previous: The value before the roll-out, if there was one
+    previous_omitted: True if the previous value was left out because the response would be too large
+  UnchangedSince:
+    prefixes: The prefixes below which nothing may have changed, up to 1,000
+    since: The revision after which nothing may have changed
+  ConfigChanged:
+    path: The path, if the request changed one entry
+    value: The new JSON value
+    revision: The revision that committed the change
+    applied: The members that are known to have applied the change, by name
+    pending: The members that have not applied the committed change yet
+  Vote:
+    vote: ack or nack
+    reason: Why the member voted nack
+  Proposal:
+    id: The id of the proposal
+    state: pending, committed, rejected (by votes), refused (by a check at the commit) or aborted (after the timeout)
+    revision: The revision that committed the change
+    reason: The type of the problem, if the change was refused
+    node: The node that proposed the change
+    at: When the change was proposed
+    required: The number of acks needed to commit
+    voters: The members that may vote
+  ConfigHistory:
+    items: The changes, newest first
+    next: Pass this as the parameter before to get the next page
+    complete_since: Changes before this revision may be missing
+  ConfigVersion:
+    revision: The revision of the change
+    path: The path of the entry
+    type: put, delete or rollout
+    value: The new JSON value
+    version: The number of puts since the entry was created
+    node: The node through which the change was made
+    rollout: The id of the roll-out that this step belongs to
+    state: The state of the roll-out after this step
+    stage: The stage of the roll-out
+    reason: Why the roll-out took this step
+  ConfigChanges:
+    revision: The revision of the changes
+    events: The changes; empty if the wait timed out
+    next: Pass this as the parameter from to continue
+  ConfigEvent:
+    type: put or delete
+    path: The path of the entry
+    value: The new JSON value
+    create_revision: The revision that created the entry
+    mod_revision: The revision that last changed the entry
+    version: The number of puts since the entry was created
+  Report:
+    client: The name of the client
+    path: The entry that the report is about; give either path or prefix
+    prefix: The prefix that the report is about; give either path or prefix
+    revision: The revision that the client read
+    status: applied or rejected
+    reason: Why the client rejected the value, up to 1,000 characters
+    node: The node that received the report
+    at: When the report was received
+  RolloutPlan:
+    changes: The entries to set or delete
+    stages: The stages, 1 to 20; each adds clients to those of the earlier ones
+    stop_when: The thresholds at which the roll-out stops
+  Stage:
+    percent: The percentage of clients that get the new value, 1 to 100
+    labels: Restricts the stage to clients with these labels, such as zone=a,version=3
+    for: How long the stage lasts, 1 second to 30 days
+    revision: The revision at which the stage began
+    at: When the stage began
+  StopWhen:
+    rejected: How many clients must reject the value, as a number or a percentage such as 20%; the default is 1
+    silent: How many clients may read the value without reporting before a stage ends, as a number or a percentage; the default, 0, means no limit
+  RolloutClients:
+    read: The number of clients that have read the new value
+    applied: The number of clients that have applied it
+    rejected: The number of clients that have rejected it
+    silent: The number of clients that have read it without reporting
+  Rollout:
+    id: The id of the roll-out
+    state: running, paused, finished, stopped (by clients) or aborted (by an operator)
+    reason: Why the roll-out is in this state
+    stage: The number of the current stage
+    stage_left: The time until the current stage ends
+    stages: The stages, 1 to 20; each adds clients to those of the earlier ones
+    stop_when: The thresholds at which the roll-out stops
+    clients: How many clients have read and reported the new value
+    node: The node through which the roll-out was started
+    started_at: When the roll-out started
+    changed_at: When the roll-out last changed
+    revision: The revision that last changed the roll-out
+    changes: The entries to set or delete
+    reports: The status of individual clients
+  Application:
+    name: The name of the application
+    profiles: The application's profiles
+  ApplicationList:
+    applications: The applications
+  SpringPropertySource:
+    name: The name of the layer, as Spring shows it
+    source: The layer's properties, by name
+  SpringEnvironment:
+    name: The requested applications
+    profiles: The requested profiles
+    label: The requested label, or null
+    version: The revision that was read
+    state: Always null
+    propertySources: The layers, highest precedence first
+  PlainSecret:
+    layer: The layer in which the secret may be opened, such as orders/prod/
+    value: The secret in plain text
+  SealedSecret:
+    sealed: The encrypted secret, to be stored as a configuration value
+  Release:
+    changes: The entries to set or delete, up to 10,000
+  Rollback:
+    path: The entry to revert; give either path or prefix
+    prefix: The prefix to revert; give either path or prefix
+    revision: The revision to revert to
+  ConfigDifference:
+    path: The path of the entry
+    type: added, removed or changed
+    from: The value at the earlier revision, if there was one
+    to: The value at the later revision, if there is one
+  ConfigDifferences:
+    from: The revision that the comparison starts from
+    to: The revision that it is compared with
+    changes: The entries that differ
+  ConfigSchema:
+    prefix: The prefix of the paths that the schema applies to
+    mod_revision: The revision that last changed the schema
+  ConfigSchemaList:
+    items: The schemas
+  ReportPage:
+    items: The last report of each client
+  RolloutList:
+    items: The last 200 roll-outs, newest first
+  RestartIntensity:
+    restarts: How many restarts are allowed, 0 to 1,000; the default is 5
+    within: The period in which restarts are counted; the default is 10s
+  Placement:
+    strategy: Always consistent-hash
+    labels: The process runs only on nodes that have all these labels, each written as key=value
+  Specification:
+    kind: The kind of process, such as heartbeat or cron
+    arguments: The arguments, which depend on the kind
+    restart: "When to restart an instance that has exited: permanent (always, the default), transient (after a failure) or temporary (never)"
+    restart_intensity: A process that needs more restarts than this is marked as failed
+    redundancy: The number of nodes that run the process, 1 (default) to 1,000, or every-node
+    placement: Which nodes may run the process
+    hand_over: Whether a stopping instance passes its state to the next one
+    start_timeout: How long an instance may take to start; the default is 10s
+    stop_timeout: How long an instance may take to stop; the default is 5s
+    tags: Up to 32 names by which the list of processes can be filtered
+    metadata: Arbitrary strings, by name
+  NamedSpecification:
+    name: The name of the process
+    kind: The kind of process, such as heartbeat or cron
+    wait_for: "What a request for a singleton waits for: running (default), registered or none"
+  Process:
+    name: The name of the process
+    kind: The kind of process
+    state: pending, starting, running, stopping, stopped, failed or orphaned; a process has the worst state of its instances
+    node: The node that runs it, or null
+    token: The fencing token of the placement
+    revision: The revision that last changed the process
+    restarts: How often it has been restarted
+    started_at: When it started, or null
+    instances: The instances of a process that runs on several nodes
+    runs: The most recent runs of a cron process
+    specification: What to run, and how
+  Instance:
+    node: The node that runs it, or null
+    token: The fencing token of the placement
+    state: pending, starting, running, stopping, stopped, failed or orphaned; a process has the worst state of its instances
+    restarts: How often it has been restarted
+    started_at: When it started, or null
+  Run:
+    at: The time for which the run was scheduled
+    state: How far the run has come, such as claimed or done
+    node: The node that claimed the run
+    attempt: The number of the attempt, starting at 1
+    missed: The number of scheduled runs that were missed before this one
+    result: How the run ended, or null
+  ProcessBatch:
+    items: The processes to register, up to 500
+    on_failure: With rollback, one refused item reverts the others
+  BatchResult:
+    name: The name of the process
+    status: The HTTP status for this item
+    problem: Why the item was refused
+  BatchResults:
+    results: One result for each item
+  ProcessPage:
+    items: The processes
+  Migration:
+    node: The node to move the process to; by default the cluster chooses one
+  Appended:
+    revision: The revision that appended the entry
+  LedgerEntry:
+    type: The kind of event, in a watch
+    key: The key of the entry
+    metadata: A JSON object of up to 8 KiB
+    revision: The revision that appended the entry
+    at: When the entry was appended
+  NewEntry:
+    key: The key of the entry
+    metadata: A JSON object of up to 8 KiB
+    stamp: The Lamport timestamp of the event that caused this entry; the entry gets a greater one
+  EntryPage:
+    items: The entries, oldest first
+  EntryProof:
+    revision: The revision that appended the entry
+    count: The number of leaves in the tree
+    path: The sibling hashes from the leaf upwards
+  RevisionRoot:
+    count: The number of leaves in the tree
+  LedgerRoot:
+    count: The number of leaves in the tree
+  LedgerChanges:
+    events: The new entries; empty if the wait timed out
+    next: Pass this as the parameter from to continue
+  Ledger:
+    stamp: The ledger's latest Lamport timestamp
+  LedgerPage:
+    items: The ledgers, sorted by name
+  LedgerLoaded:
+    restored: The number of entries that were loaded
+  GroupMember:
+    member: The name of the member
+    node: The node through which the member joined
+    data: The member's data, any JSON of up to 4 KiB
+    joined_at: When the member joined
+  ChatMessage:
+    id: The id of the message
+    user: The name of the sender, up to 64 characters; the default is Guest
+    text: The message, up to 8,192 bytes
+    at: When the message was sent
+    node: The node through which the message was sent
+    sequence: The number that the sending node gave the message
+    durable_on: The number of nodes that are known to have the message on disk
+  Group:
+    members: The members that are alive
+  Message:
+    data: The message, any JSON of up to 64 KiB
+  Recipients:
+    recipients: The number of recipients
+  Published:
+    id: The id of the message
+  ChannelMessage:
+    id: The id of the message
+    node: The node through which the message was published
+    at: When the message was published
+    data: The message, any JSON of up to 64 KiB
+  ChannelPage:
+    messages: The messages, in the order in which this node received them
+  NewChatMessage:
+    user: The name of the sender, up to 64 characters; the default is Guest
+    text: The message, up to 8,192 bytes
+  ChatPage:
+    messages: The messages, oldest first
+    position: Pass this as the parameter after to continue on any node
+  ChatRoom:
+    messages: The number of stored messages
+    dropped: The number of messages that were discarded
+    last_at: When the last message was sent
+  ChatRoomList:
+    rooms: The chat rooms
+  ChatUser:
+    user: The name of the user
+    node: The node that the user is connected to
+    since: When the user connected
+  ChatPresence:
+    users: The connected users
+  ZooKeeper:
+    state: connected, suspended or lost
+    mode: embedded or external
+    entry_bytes_max: The size limit of one log entry, in bytes
+  Status:
+    node: The name of this node
+    cluster: The id of the cluster
+    version: The version of Parley
+    role: leader or follower
+    ready: True if the node serves linearizable requests
+    applied_index: The last log entry that the node has applied
+    revision: The newest revision on this node
+    log_bytes: The size of the untrimmed log, in bytes
+    zookeeper: The node's connection to ZooKeeper
+    voters: The voters of the embedded ensemble
+    peers_overridden: True if the stored voters take precedence over the configured peers
+    uptime_seconds: How long the process has been running
+    trim_held_by: The nodes for which the log is being kept, furthest behind first
+    rebuild: The progress of copying tables from another node
+    set_aside: Data that the node has set aside and no longer uses
+    waiting_for: What the node is waiting for before it can become ready
+    problem: The invariant that was found broken on this node
+  DiskShortage:
+    directory: The directory whose disk is nearly full
+    free_bytes: The free space, in bytes
+    reserve_bytes: The space that the node keeps free, in bytes
+  Member:
+    id: The name of the node
+    incarnation: Identifies one run of the node's process
+    url: The address of the node's API
+    version: The version of Parley that the node runs
+    state: joining, ready, suspected, leaving or away
+    voter: True if the node votes in the embedded ZooKeeper ensemble
+    applied_revision: The newest revision that the node is known to have applied
+    labels: The node's labels, by name
+    since: When the node's current run joined the cluster
+    store: The id of the node's copy of the data
+    format_level: The newest format level that the node can read
+    durable_index: The log index up to which the node has reported its tables to be on disk
+  DiskSpace:
+    free_bytes: The free space, in bytes
+    total_bytes: The size of the disk, in bytes
+  Load:
+    node: The name of the node
+    table_bytes: The size of the node's tables, in bytes
+    disk: The space on the node's disk
+    until: When the last interval ended
+    interval_seconds: The length of each interval
+    requests: The number of requests in each interval
+    latency_micros: The mean latency in each interval, in microseconds
+    revisions: The number of revisions in each interval
+    log_bytes: The size of the untrimmed log at each interval, in bytes
+    heap_bytes: The used heap at each interval, in bytes
+  Event:
+    id: The id of the event
+    scope: Whether the event belongs to the cluster or to one node
+    category: cluster, leadership, processes, integrity, system, hooks or queue
+    name: The name of the event, such as node_left
+    node: The node on which the event originated
+    revision: The revision that recorded a cluster event
+    correlation_id: The trace or request that caused the event
+    data: Details, which depend on the event
+  Hook:
+    id: The id of the hook
+    event: The name of an event, or * for all events except config_changed
+    url: The http or https URL that events are posted to
+    priority: 0 (default) to 1,000; hooks with a higher priority are called first
+    revision: The revision that last changed the hook
+    user: The user who last saved the hook
+    silent: Why the hook is not being called
+  Damage:
+    file: The damaged file
+    page: The damaged page, or null if the damage is not confined to a page
+    repaired: True if the damage has been repaired
+    what: What is wrong
+  Scrub:
+    running: True while the scrub is running
+    files: The number of files checked
+    bytes: The number of bytes checked
+    damaged: The damage that was found
+    digest: The result of checking the state against its digest, or null if there is none yet
+  Alive:
+    alive: Always true
+  Ready:
+    ready: True if the node serves requests
+    missing: The components that are not ready
+  Components:
+    status: The overall state of the node's components
+    expected: All components of the node
+    ready: The components that work
+    missing: The components that do not work
+    failed: The components that have failed
+  MemberHealth:
+    id: The name of the node
+    state: joining, ready, suspected, leaving or away
+  VoterCount:
+    total: The number of voters
+    live: The number of voters that are up
+    failures_tolerated: How many more voters may fail before writes stop
+    missing: The voters that are down
+  Health:
+    status: healthy, degraded if a member is not ready or a voter is down, or critical if this node cannot write
+    nodes: The members as this node sees them
+    voters: The voters of the embedded ensemble
+    last_check: When this view was taken
+  MemberList:
+    members: The members
+  ClusterLeader:
+    leader: The name of the leader
+    epoch: The log index at which the leader took office
+    since: When the leader took office
+  EventPage:
+    events: The events, oldest first
+  Queue:
+    level: Events below this priority are held back
+    depth: The number of events that are held back
+    reset_at: When the events will be released at the latest, or null
+  HookWish:
+    event: The name of an event, or * for all events except config_changed
+    url: The http or https URL that events are posted to
+    priority: 0 (default) to 1,000; hooks with a higher priority are called first
+  HookList:
+    hooks: The hooks
+  Draining:
+    state: Always leaving
+  RevisionProof:
+    revision: The revision that is proved to be in the tree
+    of: The revision as of which the tree is taken
+    count: The number of leaves in the tree
+    path: The sibling hashes from the leaf upwards
+  ConsistencyProof:
+    from: The revision of the earlier tree
+    to: The revision of the later tree
+    count_from: The number of leaves in the earlier tree
+    count_to: The number of leaves in the later tree
+    path: The hashes of the subtrees from which both roots can be computed
+    root_from: The root hash of the earlier tree
+    root_to: The root hash of the later tree
+  Digest:
+    count: The number of items that the digest covers
+    digest: A checksum of the live data, in hexadecimal
+  Restore:
+    prefix: The prefix of the keys to revert; empty for all keys
+    revision: The revision to revert to
+  Restored:
+    restored: The number of keys whose value was restored
+    deleted: The number of keys that were deleted
+    first_revision: The first revision that the restore wrote
+    last_revision: The last revision that the restore wrote
+  Compacted:
+    compacted_revision: The history below this revision has been deleted
+  AtRevision:
+    revision: In a response, the revision of the change; in a compaction request, the oldest revision to keep
+  Role:
+    name: The name of the role
+    revision: The revision that last changed the role
+  User:
+    name: The name of the user
+    has_password: True if the user has a password
+    revision: The revision that last changed the user
+  RoleList:
+    roles: The roles
+  UserWish:
+    password: The new password; leave it out to keep the current one
+  UserList:
+    users: The users
+  TokenWish:
+    user: The user whom the token identifies; the default is the caller
+    ttl: How long the token is valid
+  NewToken:
+    id: The id of the token
+    user: The user whom the token identifies
+    token: The token itself, which no other response contains
+    revision: The revision that created the token
+  Token:
+    name: The id of the token
+    user: The user whom the token identifies
+    revision: The revision that created the token
+  TokenList:
+    tokens: The tokens, without their secrets
+  Ticket:
+    ticket: Send this as the parameter ticket to open a stream; each node accepts it once
+    ttl: How long the ticket is valid
+  Permitted:
+    allowed: True if the user has the permission
+    missing: The permission that the user lacks
+  Refusal:
+    user: The user who would have been refused
+    missing: The permission that the user lacks
+    times: How often it happened
+  WithoutUser:
+    kind: Whether it is a process or a hook
+    name: Its name
+  Refusals:
+    refusals: The requests that this node would have refused
+    without_user: The processes and hooks that belong to no user, and stop working under enforcement
+  Access:
+    mode: off, observe or enforce
+    user: The caller; empty if there is none
+  AccessMode:
+    mode: off, observe or enforce

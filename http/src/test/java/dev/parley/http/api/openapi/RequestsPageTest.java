@@ -1,0 +1,167 @@
+package dev.parley.http.api.openapi;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.server.TestServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Generates {@code docs/reference/requests.md} from the OpenAPI document. {@code -Dreference.write=true} updates the page. */
+class RequestsPageTest {
+    private static final Path PAGE = Path.of("../docs/reference/requests.md");
+
+    private final ApiDescription description = new ApiDescription();
+    private final JsonNode document = description.document("", TestServer.routes());
+    private final StringBuilder page = new StringBuilder();
+
+    @Test
+    void thePageIsCurrent() throws IOException {
+        String expected = render();
+        if (Boolean.getBoolean("reference.write")) {
+            Files.writeString(PAGE, expected);
+        }
+        assertTrue(
+                expected.equals(Files.readString(PAGE)),
+                "requests.md is out of date; run this test with -Dreference.write=true");
+    }
+
+    private String render() {
+        page.append("""
+                # Requests
+
+                This page lists every request of Parley's HTTP API with its permissions, parameters and bodies. It is generated from the
+                document that a node serves at `/v1/openapi.json`. Permissions apply while [access control](access.md) is enforced, and a listing
+                shows only what the user may read. Any request can fail with a [Problem](#problem); see [rules and errors](errors.md).
+                """);
+        description.operations().values().stream()
+                .map(ApiDescription.Operation::subject)
+                .distinct()
+                .forEach(this::subject);
+        parameters();
+        page.append("\n## Bodies\n");
+        document.at("/components/schemas").properties().forEach(schema -> body(schema.getKey(), schema.getValue()));
+        return page.toString();
+    }
+
+    private void subject(String subject) {
+        page.append("\n## Requests: ").append(subject).append('\n');
+        document.get("paths").properties().forEach(path -> path.getValue().properties().stream()
+                .filter(method -> method.getValue().at("/tags/0").asText().equals(subject))
+                .forEach(method ->
+                        operation(method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(), method.getValue())));
+    }
+
+    private void operation(String name, JsonNode operation) {
+        page.append("\n### %s\n\n%s. %s\n\n"
+                .formatted(
+                        name,
+                        operation.get("summary").asText(),
+                        operation.get("description").asText()));
+        item("Parameters", names(operation, "query"));
+        item("Headers", names(operation, "header"));
+        item("Body", types(operation.at("/requestBody/content")));
+        operation.get("responses").properties().stream()
+                .filter(response -> !response.getKey().equals("default"))
+                .forEach(response -> {
+                    String types = types(response.getValue().path("content"));
+                    item("Response " + response.getKey(), types.isEmpty() ? "no body" : types);
+                });
+    }
+
+    private void item(String label, String text) {
+        if (!text.isEmpty()) {
+            page.append("- ").append(label).append(": ").append(text).append('\n');
+        }
+    }
+
+    private String names(JsonNode operation, String location) {
+        return operation
+                .path("parameters")
+                .valueStream()
+                .map(parameter -> parameter.has("$ref")
+                        ? document.at(parameter.get("$ref").asText().substring(1))
+                        : parameter)
+                .filter(parameter -> parameter.get("in").asText().equals(location))
+                .map(parameter -> "`" + parameter.get("name").asText() + "`")
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String types(JsonNode content) {
+        List<String> types = new ArrayList<>();
+        content.properties()
+                .forEach(media -> types.add(
+                        media.getKey().equals("application/json")
+                                ? type(media.getValue().get("schema"))
+                                : "`" + media.getKey() + "`"));
+        return String.join(" or ", types);
+    }
+
+    private void parameters() {
+        page.append("\n## Parameters and headers\n\n| name | in | type | meaning |\n| --- | --- | --- | --- |\n");
+        document.at("/components/parameters")
+                .forEach(parameter -> row(
+                        "`" + parameter.get("name").asText() + "`",
+                        parameter.get("in").asText(),
+                        type(parameter.get("schema")),
+                        meaning(parameter)));
+    }
+
+    private void body(String name, JsonNode schema) {
+        page.append("\n### ").append(name).append("\n\n");
+        if (!schema.has("properties")) {
+            page.append("Type: ").append(type(schema)).append('\n');
+            return;
+        }
+        Set<String> required = new LinkedHashSet<>();
+        schema.path("required").forEach(field -> required.add(field.asText()));
+        page.append("| field | type | meaning |\n| --- | --- | --- |\n");
+        schema.get("properties")
+                .properties()
+                .forEach(field -> row(
+                        "`" + field.getKey() + "`",
+                        type(field.getValue()) + (required.contains(field.getKey()) ? "" : ", optional"),
+                        meaning(field.getValue())));
+    }
+
+    private void row(String... cells) {
+        page.append("| ").append(String.join(" | ", cells)).append(" |\n");
+    }
+
+    private static String meaning(JsonNode described) {
+        return described.path("description").asText().replaceAll("[*<|]", "\\\\$0");
+    }
+
+    private static String type(JsonNode schema) {
+        if (schema.has("$ref")) {
+            String name = schema.get("$ref").asText().substring(ShortSchemas.REFERENCE.length());
+            return "[" + name + "](#" + name.toLowerCase(Locale.ROOT) + ")";
+        }
+        if (schema.has("oneOf")) {
+            return schema.get("oneOf").valueStream().map(RequestsPageTest::type).collect(Collectors.joining(" or "));
+        }
+        if (schema.has("items")) {
+            return "array of " + type(schema.get("items"));
+        }
+        if (schema.has("additionalProperties")) {
+            return "map of " + type(schema.get("additionalProperties"));
+        }
+        String type = schema.path("type").isArray()
+                ? schema.at("/type/0").asText()
+                : schema.path("type").asText("any JSON");
+        if (schema.has("pattern")) {
+            type = "duration";
+        } else if (schema.path("format").asText().equals("date-time")) {
+            type = "timestamp";
+        }
+        return schema.path("type").isArray() ? type + " or null" : type;
+    }
+}
