@@ -11,6 +11,7 @@ import dev.parley.http.cli.doctor.ClusterCheck;
 import dev.parley.http.cli.doctor.ConfigCheck;
 import dev.parley.http.cli.doctor.Diagnosis;
 import dev.parley.http.cli.doctor.ExternalEnsembleCheck;
+import dev.parley.http.cli.doctor.IncidentCheck;
 import dev.parley.http.cli.doctor.RoleOverlapCheck;
 import dev.parley.http.cli.output.Colors;
 import dev.parley.http.node.config.ConfigSources;
@@ -81,6 +82,7 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
         JsonNode status = get("/v1/status").json();
         List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
                 answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
+        findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
         findings.addAll(RoleOverlapCheck.of(answer("/v1/access/roles?consistency=stale")));
         return findings;
     }

@@ -113,6 +113,26 @@ final class ClusterCheckTest {
                 List.of(), troubles(READY, STATUS.replace("'node'", "'trim_held_by':['n3'],'node'"), THREE, ENFORCED));
     }
 
+    @Test
+    void aDrainACrashedPartAndDivergedDataAreNamed() throws IOException {
+        JsonNode ready = json("{'node':'n1','ready':true}");
+        JsonNode crashed = json("{'status':'degraded','failed':['hooks']}");
+        JsonNode diverged = json("{'events':[{'at':'noon','data':{'what':'n1 and n2 differ'}}]}");
+        JsonNode none = json("{'events':[]}");
+
+        assertEquals(
+                List.of("the part hooks of n1 has failed", "at noon, n1 and n2 differ"),
+                IncidentCheck.of(ready, crashed, diverged).stream()
+                        .map(Diagnosis::what)
+                        .toList());
+        assertEquals(
+                "restart it",
+                IncidentCheck.of(ready, json("{'status':'leaving'}"), none)
+                        .getFirst()
+                        .remedy());
+        assertEquals(List.of(), IncidentCheck.of(json("{'ready':false}"), crashed, none));
+    }
+
     private static List<Diagnosis> troubles(String ready, String status, String members, String access)
             throws IOException {
         return ClusterCheck.of(json(ready), json(status), json(members), json(access)).stream()

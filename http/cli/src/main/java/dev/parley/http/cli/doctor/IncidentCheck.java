@@ -1,0 +1,41 @@
+package dev.parley.http.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds lasting faults of a node that its readiness does not explain. */
+public final class IncidentCheck {
+
+    private IncidentCheck() {}
+
+    /**
+     * @param status the answer of {@code /v1/status}
+     * @param system the answer of {@code /v1/system}
+     * @param integrity the answer of {@code /v1/events?category=integrity}
+     */
+    public static List<Diagnosis> of(JsonNode status, JsonNode system, JsonNode integrity) {
+        String node = status.path("node").asText();
+        List<Diagnosis> findings = new ArrayList<>();
+        if (system.path("status").asText().equals("leaving")) {
+            findings.add(Diagnosis.warning(node + " is drained, and stays so until it stops", "restart it"));
+        } else if (status.path("ready").asBoolean()) {
+            // Without a quorum, several parts count as failed although none has crashed.
+            for (JsonNode part : system.path("failed")) {
+                findings.add(Diagnosis.warning(
+                        "the part " + part.asText() + " of " + node + " has failed",
+                        "its log says why; restart the node if the part stays down"));
+            }
+        }
+        JsonNode events = integrity.path("events");
+        if (!events.isEmpty()) {
+            JsonNode last = events.get(events.size() - 1);
+            findings.add(
+                    Diagnosis.warning(
+                            "at " + last.path("at").asText() + ", "
+                                    + last.at("/data/what").asText(),
+                            "a majority repairs this by itself; of two nodes, stop the wrong one, rename its tables/ and start it"));
+        }
+        return findings;
+    }
+}
