@@ -155,11 +155,16 @@ final class EtcdRightsMatrixTest {
     private static String ofFailure(int code, String text) {
         return switch (code) {
             case 16 -> "401";
-            case 3 -> text.equals("etcdserver: user name is empty") ? "401" : text;
+            case 3 ->
+                switch (text) {
+                    case "etcdserver: user name is empty" -> "401";
+                    case "etcdserver: key is not provided" -> "ok"; // the caller was admitted, but sent no message
+                    default -> text;
+                };
             case 7 -> "403";
             case 8 -> "429";
             case 0, 5, 9, 11, 12 -> "ok";
-            default -> text.startsWith("election: ") || text.endsWith("key is not provided") ? "ok" : text;
+            default -> text.startsWith("election: ") ? "ok" : text;
         };
     }
 

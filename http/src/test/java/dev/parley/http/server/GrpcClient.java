@@ -97,10 +97,24 @@ public final class GrpcClient implements AutoCloseable {
     /** The same call, but the server may send only {@code streamWindow} bytes of its answer before it gets a window update. */
     static byte[] rawCall(String path, Message request, int streamWindow) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.writeBytes(rawPreface(streamWindow));
+        all.writeBytes(rawWindowUpdate(0, WIDE_WINDOW));
+        all.writeBytes(rawStream(1, path, request));
+        return all.toByteArray();
+    }
+
+    /** The start of a connection, whose own window stays at 65,535 bytes. */
+    static byte[] rawPreface(int streamWindow) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         ByteBuffer window = ByteBuffer.allocate(6).putShort((short) 4).putInt(streamWindow);
         frame(all, 4, 0, 0, window.array());
-        all.writeBytes(rawWindowUpdate(0, WIDE_WINDOW));
+        return all.toByteArray();
+    }
+
+    /** The headers and the message of one call. */
+    static byte[] rawStream(int stream, String path, Message request) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         List<String> fields = List.of(
                 ":method",
@@ -120,14 +134,14 @@ public final class GrpcClient implements AutoCloseable {
             head.write(fields.get(i).length());
             head.writeBytes(fields.get(i).getBytes(StandardCharsets.US_ASCII));
         }
-        frame(all, 1, 4, 1, head.toByteArray());
+        frame(all, 1, 4, stream, head.toByteArray());
         byte[] content = request.toByteArray();
         ByteBuffer message = ByteBuffer.allocate(5 + content.length);
         frame(
                 all,
                 0,
                 1,
-                1,
+                stream,
                 message.put((byte) 0).putInt(content.length).put(content).array());
         return all.toByteArray();
     }

@@ -11,13 +11,18 @@ import dev.parley.http.etcd.message.RangeRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http2.Flags;
+import org.eclipse.jetty.http2.FlowControlStrategy;
 import org.eclipse.jetty.http2.frames.FrameType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +37,7 @@ class GrpcFlowControlTest {
     static void start() throws Exception {
         server = TestServer.start();
         server.put("/v1/kv/large", "x".repeat(100_000));
+        server.put("/v1/kv/medium", "x".repeat(10_000));
     }
 
     @AfterAll
@@ -65,25 +71,66 @@ class GrpcFlowControlTest {
         }
     }
 
+    /** Each answer fits the window of its stream and one frame, but together they exceed the window of the connection. */
+    @Test
+    void answersThatCompeteForTheWindowOfTheConnectionArriveWhole() throws IOException {
+        int calls = 40;
+        Message range = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("medium"))
+                .build();
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.setSoTimeout(30_000);
+            OutputStream out = socket.getOutputStream();
+            out.write(GrpcClient.rawPreface(1 << 20));
+            for (int i = 0; i < calls; i++) {
+                out.write(GrpcClient.rawStream(2 * i + 1, "/etcdserverpb.KV/Range", range));
+            }
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            Map<Integer, Integer> received = new HashMap<>();
+            int window = FlowControlStrategy.DEFAULT_WINDOW_SIZE;
+            for (int ended = 0; ended < calls; ) {
+                RawFrame frame = RawFrame.read(in);
+                if (frame.type() == FrameType.DATA) {
+                    received.merge(frame.stream(), frame.payload().length, Integer::sum);
+                    window -= frame.payload().length;
+                    if (window == 0) {
+                        window = 25_000;
+                        out.write(GrpcClient.rawWindowUpdate(0, window));
+                    }
+                } else if (frame.type() == FrameType.HEADERS && frame.endsStream()) {
+                    int bytes = received.getOrDefault(frame.stream(), 0);
+                    assertTrue(bytes > 10_000, "bytes before the trailers: " + bytes);
+                    ended++;
+                }
+            }
+        }
+    }
+
+    private record RawFrame(FrameType type, boolean endsStream, int stream, byte[] payload) {
+        static RawFrame read(DataInputStream in) throws IOException {
+            int lengthAndType = in.readInt();
+            boolean endsStream = (in.readByte() & Flags.END_STREAM) != 0;
+            int stream = in.readInt();
+            return new RawFrame(
+                    FrameType.from(lengthAndType & 0xFF), endsStream, stream, in.readNBytes(lengthAndType >>> 8));
+        }
+    }
+
     /** Opens the window only after the response headers have arrived, when the server is already waiting to send the message. */
     private static byte[] readUntilTrailers(Socket socket) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         ByteArrayOutputStream data = new ByteArrayOutputStream();
         while (true) {
-            int lengthAndType = in.readInt();
-            boolean endsStream = (in.readByte() & Flags.END_STREAM) != 0;
-            int stream = in.readInt();
-            byte[] payload = in.readNBytes(lengthAndType >>> 8);
-            FrameType type = FrameType.from(lengthAndType & 0xFF);
-            if (stream != STREAM || type == FrameType.WINDOW_UPDATE) {
+            RawFrame frame = RawFrame.read(in);
+            if (frame.stream() != STREAM || frame.type() == FrameType.WINDOW_UPDATE) {
                 continue;
             }
-            if (type == FrameType.DATA) {
-                data.writeBytes(payload);
+            if (frame.type() == FrameType.DATA) {
+                data.writeBytes(frame.payload());
                 continue;
             }
-            assertEquals(FrameType.HEADERS, type);
-            if (endsStream) {
+            assertEquals(FrameType.HEADERS, frame.type());
+            if (frame.endsStream()) {
                 return data.toByteArray();
             }
             socket.getOutputStream().write(GrpcClient.rawWindowUpdate(STREAM, 1 << 20));
