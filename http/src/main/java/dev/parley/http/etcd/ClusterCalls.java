@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import dev.parley.http.api.resource.EtcdCompatibility;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.AlarmMember;
 import dev.parley.http.etcd.message.AlarmRequest;
@@ -41,7 +42,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
 
     StatusResponse status(Empty request, CallScope scope) {
         Replica.Status status = node.replica().status();
-        EtcdOptions options = node.options();
+        EtcdCompatibility options = node.options();
         try (StateView view = store.open(true, scope)) {
             long applied = view.position().applied().value();
             long bytes = Math.max(1, node.facts().tableBytes());

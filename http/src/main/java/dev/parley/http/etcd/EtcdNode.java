@@ -3,6 +3,7 @@ package dev.parley.http.etcd;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.resource.EtcdCompatibility;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.store.replica.Replica;
@@ -28,4 +29,4 @@ public record EtcdNode(
         Path scratch,
         RequestLimits limits,
         AccessControl access,
-        EtcdOptions options) {}
+        EtcdCompatibility options) {}

@@ -1,6 +1,7 @@
 package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
+import dev.parley.http.api.resource.EtcdCompatibility;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class JsonReplies {
     }
 
     /** The response to {@code GET /version}. */
-    static Answer version(EtcdOptions options) {
+    static Answer version(EtcdCompatibility options) {
         JsonWriter json = new JsonWriter(96);
         json.object().name("etcdserver").text(options.version());
         json.name("etcdcluster").text(options.clusterVersion());

@@ -2,10 +2,10 @@ package dev.parley.http.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.parley.http.ScratchFile;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.SnapshotResponse;
-import dev.parley.http.etcd.snapshot.ScratchFile;
 import dev.parley.http.etcd.snapshot.SnapshotWriter;
 import dev.parley.http.message.DownloadSlots;
 import dev.parley.http.message.Request;

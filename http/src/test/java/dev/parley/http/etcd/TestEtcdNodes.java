@@ -2,6 +2,7 @@ package dev.parley.http.etcd;
 
 import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.resource.EtcdCompatibility;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.TestServer;
@@ -24,6 +25,6 @@ final class TestEtcdNodes {
                 Path.of("unused"),
                 RequestLimits.AGREED,
                 TestServer.openAccess(),
-                EtcdOptions.DEFAULT);
+                EtcdCompatibility.DEFAULT);
     }
 }

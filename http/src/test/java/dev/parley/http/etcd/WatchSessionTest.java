@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.EtcdCompatibility;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchRequest;
@@ -53,7 +54,7 @@ class WatchSessionTest {
             new Client(),
             System::nanoTime,
             new SharedEvents(),
-            EtcdOptions.DEFAULT.progressInterval());
+            EtcdCompatibility.DEFAULT.progressInterval());
 
     @AfterEach
     void stop() {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.parley.http.api.resource.EtcdCompatibility;
 import dev.parley.http.api.resource.HttpConfig;
-import dev.parley.http.etcd.EtcdOptions;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.HealthCheckRequest;
 import dev.parley.http.etcd.message.HealthCheckResponse;
@@ -28,7 +28,7 @@ class EtcdProtocolTest {
     private static final HealthCheckResponse HEALTH = HealthCheckResponse.getDefaultInstance();
 
     private final TestServer server = TestServer.start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1.2.3", List.of())
-            .withEtcd(new EtcdOptions("3.6.4", Duration.ofSeconds(1))));
+            .withEtcd(new EtcdCompatibility("3.6.4", Duration.ofSeconds(1))));
     private GrpcClient client;
 
     @BeforeEach

@@ -1,7 +1,7 @@
 package dev.parley.http.api.ledger;
 
-import dev.parley.http.etcd.snapshot.FilePart;
-import dev.parley.http.etcd.snapshot.ScratchFile;
+import dev.parley.http.FilePart;
+import dev.parley.http.ScratchFile;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;

@@ -2,7 +2,6 @@ package dev.parley.http.api.resource;
 
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.tls.NodeTls;
-import dev.parley.http.etcd.EtcdOptions;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.RequestLimits;
 import java.time.Duration;
@@ -41,7 +40,7 @@ public record HttpConfig(
         List<String> hookHosts,
         long heapBytes,
         Optional<Integer> etcdPort,
-        EtcdOptions etcd,
+        EtcdCompatibility etcd,
         Hosts hosts,
         Optional<NodeTls> tls,
         Admission admission,
@@ -89,7 +88,7 @@ public record HttpConfig(
                 List.of(),
                 HeapShare.bytesOfThisHeap(),
                 Optional.empty(),
-                EtcdOptions.DEFAULT,
+                EtcdCompatibility.DEFAULT,
                 new Hosts(List.of(), true),
                 Optional.empty(),
                 new Admission(false, false, false),
@@ -116,7 +115,7 @@ public record HttpConfig(
         return with(limits, silenceMax, hookHosts, heapBytes, other, etcd, hosts, tls, admission, sealingKeys);
     }
 
-    public HttpConfig withEtcd(EtcdOptions other) {
+    public HttpConfig withEtcd(EtcdCompatibility other) {
         return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, hosts, tls, admission, sealingKeys);
     }
 
@@ -142,7 +141,7 @@ public record HttpConfig(
             List<String> newHookHosts,
             long newBytes,
             Optional<Integer> newPort,
-            EtcdOptions newEtcd,
+            EtcdCompatibility newEtcd,
             Hosts newHosts,
             Optional<NodeTls> newTls,
             Admission newAdmission,

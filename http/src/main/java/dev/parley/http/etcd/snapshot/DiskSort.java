@@ -1,5 +1,7 @@
 package dev.parley.http.etcd.snapshot;
 
+import dev.parley.http.FilePart;
+import dev.parley.http.ScratchFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -2,6 +2,7 @@ package dev.parley.http.etcd.snapshot;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.parley.http.FilePart;
 import dev.parley.http.etcd.message.KeyValue;
 import java.io.BufferedInputStream;
 import java.io.Closeable;

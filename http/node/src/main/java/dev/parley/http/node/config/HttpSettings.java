@@ -1,6 +1,6 @@
 package dev.parley.http.node.config;
 
-import dev.parley.http.etcd.EtcdOptions;
+import dev.parley.http.api.resource.EtcdCompatibility;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public record HttpSettings(
         List<String> corsOrigins,
         List<String> hookHosts,
         Optional<Integer> etcdPort,
-        EtcdOptions etcd) {
+        EtcdCompatibility etcd) {
     /** With what requests get to end, a stop still takes less than 10 seconds. */
     static final Duration STOP_DELAY_MAX = Duration.ofSeconds(6);
 
@@ -93,12 +93,13 @@ public record HttpSettings(
         return address.contains(":") && !address.startsWith("[") ? "[" + address + "]" : address;
     }
 
-    private static EtcdOptions etcd(ConfigSources sources) {
+    private static EtcdCompatibility etcd(ConfigSources sources) {
         String version = sources.required(Setting.ETCD_VERSION);
         if (!version.matches("3\\.[0-9]{1,2}\\.[0-9]{1,3}")) {
-            throw sources.broken(Setting.ETCD_VERSION, "a release of etcd 3, such as " + EtcdOptions.VERSION_DEFAULT);
+            throw sources.broken(
+                    Setting.ETCD_VERSION, "a release of etcd 3, such as " + EtcdCompatibility.VERSION_DEFAULT);
         }
-        return new EtcdOptions(
+        return new EtcdCompatibility(
                 version, sources.duration(Setting.ETCD_PROGRESS_INTERVAL, Duration.ofSeconds(1), Duration.ofHours(1)));
     }
 

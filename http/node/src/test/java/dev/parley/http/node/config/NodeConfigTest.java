@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.process.command.AllowedCommand;
-import dev.parley.http.etcd.EtcdOptions;
+import dev.parley.http.api.resource.EtcdCompatibility;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -301,10 +301,11 @@ final class NodeConfigTest {
     @Test
     void theEtcdVersionAndProgressIntervalAreSettings() {
         assertEquals(
-                EtcdOptions.DEFAULT, NodeConfig.from(new ConfigSources()).http().etcd());
+                EtcdCompatibility.DEFAULT,
+                NodeConfig.from(new ConfigSources()).http().etcd());
         var given = new ConfigSources().flag("etcd.version", "3.6.4").flag("etcd.progress-interval", "5s");
         assertEquals(
-                new EtcdOptions("3.6.4", Duration.ofSeconds(5)),
+                new EtcdCompatibility("3.6.4", Duration.ofSeconds(5)),
                 NodeConfig.from(given).http().etcd());
         assertRefused(
                 "etcd.version must be a release of etcd 3, such as 3.5.30, was v3.6 (command line)",

@@ -1,4 +1,4 @@
-package dev.parley.http.etcd.snapshot;
+package dev.parley.http;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package dev.parley.http.etcd;
+package dev.parley.http.api.resource;
 
 import java.time.Duration;
 
@@ -8,11 +8,11 @@ import java.time.Duration;
  * @param version the etcd release that the node reports, such as {@code 3.5.30}. Clients choose their requests by it
  * @param progressInterval how long a watch with {@code progress_notify} may be idle before it gets a progress notification
  */
-public record EtcdOptions(String version, Duration progressInterval) {
+public record EtcdCompatibility(String version, Duration progressInterval) {
     /** The newest release whose behaviour Parley was compared with. */
     public static final String VERSION_DEFAULT = "3.5.30";
 
-    public static final EtcdOptions DEFAULT = new EtcdOptions(VERSION_DEFAULT, Duration.ofMinutes(10));
+    public static final EtcdCompatibility DEFAULT = new EtcdCompatibility(VERSION_DEFAULT, Duration.ofMinutes(10));
 
     /** etcd versions its cluster and its storage by minor release. */
     public String clusterVersion() {
