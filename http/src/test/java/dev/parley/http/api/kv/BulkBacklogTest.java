@@ -19,7 +19,7 @@ class BulkBacklogTest {
             }
         });
 
-        await().until(() -> lines.get() > 10_000 && reader.getState() == Thread.State.WAITING);
+        await().until(() -> lines.get() > 10_000 && reader.getState() == Thread.State.TIMED_WAITING);
         answers.giveUp();
         reader.join();
 
