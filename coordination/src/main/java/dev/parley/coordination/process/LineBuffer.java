@@ -1,7 +1,7 @@
 package dev.parley.coordination.process;
 
 import dev.parley.coordination.process.ProcessHost.LogLine;
-import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.process.ProcessHost.LogLine;
-import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.parley.http.message;
 
-import dev.parley.store.data.MemoryAccount;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.backup.LedgerSnapshot;
 import dev.parley.store.command.LedgerCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.BinaryWriter;
@@ -20,7 +21,6 @@ import dev.parley.store.merkle.Hash;
 import dev.parley.store.merkle.Hasher;
 import dev.parley.store.merkle.Proofs;
 import dev.parley.store.merkle.Verifier;
-import dev.parley.store.proof.LedgerSnapshot;
 import dev.parley.store.view.Ledgers;
 import dev.parley.store.view.Ledgers.Kept;
 import java.lang.reflect.Proxy;

@@ -3,7 +3,7 @@ package dev.parley.http.api.kv;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.Outcome;
-import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.replica.Replica.Result;
 import java.time.Duration;
 import java.util.Map;

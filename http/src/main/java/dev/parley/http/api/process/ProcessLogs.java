@@ -23,7 +23,7 @@ import dev.parley.http.message.RequestIds;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;

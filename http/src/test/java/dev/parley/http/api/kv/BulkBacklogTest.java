@@ -3,7 +3,7 @@ package dev.parley.http.api.kv;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.store.data.MemoryAccount;
+import dev.parley.store.memory.MemoryAccount;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package dev.parley.store.data;
+package dev.parley.store.memory;
 
 import java.util.concurrent.atomic.AtomicLong;
 

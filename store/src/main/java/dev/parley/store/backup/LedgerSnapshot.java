@@ -1,4 +1,4 @@
-package dev.parley.store.proof;
+package dev.parley.store.backup;
 
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
