@@ -46,7 +46,7 @@ class ReleaseTest {
         assertFalse(sources.isEmpty());
         try (ZipFile jar = new ZipFile(JAR.toFile())) {
             for (String source : sources) {
-                String module = source.substring(0, source.indexOf('/'));
+                String module = source.substring(0, source.indexOf("/src/"));
                 String name = source.replaceFirst(".*/src/main/java/", "").replace(".java", ".class");
                 ZipEntry entry = jar.getEntry(name);
                 byte[] right = Files.readAllBytes(
