@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import dev.parley.http.etcd.message.RangeRequest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -80,5 +81,29 @@ class StalledClientsTest {
         awaitLargePut(201, () -> {});
 
         assertEquals(0, server.http().faults());
+    }
+
+    @Test
+    void exportsThatAreNotReadGiveWay() {
+        // The export has to be larger than the socket buffers, which grow to several megabytes.
+        for (int i = 0; i < 20; i++) {
+            assertEquals(
+                    201,
+                    server.put("/v1/kv/large/" + i, VALUE.substring(300_000)).status());
+        }
+        // A put in flight can take the memory that an export needs, so exports are started until some are stuck.
+        awaitLargePut(503, this::startExport);
+
+        awaitLargePut(201, () -> {});
+        assertEquals(0, server.http().faults());
+    }
+
+    private void startExport() {
+        try {
+            send("GET /v1/export?prefix=large/ HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                    .getBytes(StandardCharsets.US_ASCII));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 }

@@ -185,6 +185,34 @@ final class DisasterTest {
         assertNothingLost(1);
     }
 
+    @Test
+    void verifyCoversTheChatHistory() throws IOException {
+        start(1, Map.of());
+        awaitReady(1);
+        for (String text : List.of("first message", "second message")) {
+            String body = "{\"text\":\"" + text + "\"}";
+            ParleyProcess.await(
+                    "a message",
+                    () -> client.send(httpPort(1), "POST", "/v1/chat/rooms/r/messages", body)
+                                            .status()
+                                    / 100
+                            == 2);
+        }
+        stopAll();
+        run(0, "verify", data(1).toString());
+
+        Path journal;
+        try (Stream<Path> files = Files.list(data(1).resolve("gossip/chat"))) {
+            journal = files.filter(file -> file.getFileName().toString().startsWith("journal-"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        String content = Files.readString(journal, StandardCharsets.ISO_8859_1);
+        Files.writeString(journal, content.replace("first message", "FIRST message"), StandardCharsets.ISO_8859_1);
+
+        assertTrue(run(1, "verify", data(1).toString()).contains(journal + " has a damaged entry"));
+    }
+
     private Path flipBit(String prefix, int offset) throws IOException {
         try (Stream<Path> files = Files.list(data(1).resolve("zookeeper/version-2"))) {
             Path file = files.filter(found -> found.getFileName().toString().startsWith(prefix))

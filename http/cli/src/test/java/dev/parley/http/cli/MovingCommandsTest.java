@@ -17,6 +17,7 @@ import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.etcd.snapshot.SnapshotWithUsers;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.replica.SingleNode;
 import java.io.ByteArrayInputStream;
@@ -147,6 +148,16 @@ final class MovingCommandsTest {
         environment.put("ETCDCTL_PASSWORD", "p@ss:word+");
         said = run(ExitCode.OK, "import", "etcd", "--from", from, "--user", "ann", "--json");
         assertTrue(said.contains("users_not_copied"), said);
+    }
+
+    @Test
+    void anImportOfASnapshotNamesItsUsersAndRoles() throws Exception {
+        Path file = directory.resolve("saved.db");
+        SnapshotWithUsers.write(file, "ann", "shop");
+
+        String said = run(ExitCode.OK, "import", "etcd", "--file", file.toString());
+
+        assertTrue(said.contains("not copied: users [ann], roles [shop]"), said);
     }
 
     @Test

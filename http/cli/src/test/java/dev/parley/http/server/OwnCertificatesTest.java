@@ -2,10 +2,12 @@ package dev.parley.http.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.parley.coordination.tls.ClientTls;
+import dev.parley.coordination.tls.NodeCertificates.Unusable;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.coordination.tls.TestCertificate;
@@ -27,6 +29,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -108,6 +112,47 @@ final class OwnCertificatesTest {
         put(ann, "/v1/access/users/apiserver", "{\"roles\":[\"app\"]}");
         put(ann, "/v1/access/users/ann", "{\"roles\":[\"root\"],\"password\":\"a long password\"}");
         assertEquals(204, put(ann, "/v1/access", "{\"mode\":\"enforce\"}"));
+    }
+
+    @Test
+    void aRenewalThatOmitsTheAdvertisedHostIsRefused() throws Exception {
+        settings.flag("http.advertise-url", "https://n1.example.org:7070");
+        renewFor("127.0.0.1", "localhost", "n1.example.org");
+        start();
+
+        renewFor("127.0.0.1", "localhost", "n2.example.org");
+
+        String reason =
+                assertThrows(Unusable.class, () -> tls.reload(Instant.now())).getMessage();
+        assertTrue(reason.contains("does not name n1.example.org"), reason);
+    }
+
+    private void renewFor(String... hosts) throws Exception {
+        set(
+                "tls.cert-file",
+                "server.crt",
+                authority.sign("n1", node.keys(), Usage.NODE, 10, hosts).pem());
+    }
+
+    @Test
+    void theExpiryMetricCountsDownToACaThatEndsFirst() throws Exception {
+        TestCertificate endsFirst = authority.sign("etcd-ca", authority.keys(), Usage.AUTHORITY, 2);
+        set("tls.ca-file", "ca.crt", endsFirst.pem());
+        start();
+
+        var request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + "/metrics"));
+        try (HttpClient client =
+                HttpClient.newBuilder().sslContext(as(authority, "monitor")).build()) {
+            String metrics =
+                    client.send(request.build(), BodyHandlers.ofString()).body();
+            Matcher expiry = Pattern.compile("(?m)^parley_tls_expiry_seconds\\S* (\\S+)$")
+                    .matcher(metrics);
+            assertTrue(expiry.find(), metrics);
+            assertEquals(
+                    2,
+                    Math.round(Double.parseDouble(expiry.group(1))
+                            / Duration.ofDays(1).toSeconds()));
+        }
     }
 
     @Test

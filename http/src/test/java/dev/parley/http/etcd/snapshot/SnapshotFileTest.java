@@ -196,20 +196,11 @@ class SnapshotFileTest {
     }
 
     @Test
-    void usersAndRolesAreListed() throws IOException {
-        try (FileChannel out = FileChannel.open(file(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            var writer = new BoltWriter(out);
-            for (String bucket : List.of("authRoles", "authUsers")) {
-                BoltTree tree = writer.bucket(bucket);
-                tree.add(ByteString.copyFromUtf8("in " + bucket).toByteArray(), new byte[1]);
-                tree.finish();
-            }
-            writer.finish();
-        }
-        writeWithChecksum(Files.readAllBytes(file()));
+    void usersAndRolesAreListed() throws Exception {
+        SnapshotWithUsers.write(file(), "ann", "shop");
         try (SnapshotReader reader = SnapshotReader.open(file(), directory)) {
-            assertEquals(List.of("in authUsers"), reader.users());
-            assertEquals(List.of("in authRoles"), reader.roles());
+            assertEquals(List.of("ann"), reader.users());
+            assertEquals(List.of("shop"), reader.roles());
         }
     }
 
