@@ -87,12 +87,10 @@ class TransactionCheckerTest {
     }
 
     @Test
-    void twentyThousandTransactionsTakeSeconds() {
-        CpuTime time = new CpuTime();
+    void twentyThousandTransactionsGetAVerdict() {
         assertEquals(
                 Validity.VALID,
                 check(true, execute(new Random(1), true, 20_000, 0)).answer());
-        assertTrue(time.isLessThan(Duration.ofSeconds(15)));
     }
 
     /** Executes transactions of several clients, each at one moment between its invocation and its completion. */

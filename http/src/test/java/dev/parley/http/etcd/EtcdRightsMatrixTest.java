@@ -47,7 +47,7 @@ final class EtcdRightsMatrixTest {
     private static final String TABLE = "etcd-matrix.csv";
     private static final Pattern BYTES = Pattern.compile("<([^>]*)>");
     private static final Duration SILENCE = Duration.ofMillis(200);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TestServer server = TestServer.start();

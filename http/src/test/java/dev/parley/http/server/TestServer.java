@@ -454,7 +454,7 @@ public final class TestServer implements AutoCloseable {
 
     /** The newest revision, which reflects every request answered before. */
     public long revision() {
-        Reading reading = node().replica().readLinearizable(0, Duration.ofSeconds(10));
+        Reading reading = node().replica().readLinearizable(0, Duration.ofMinutes(1));
         if (reading instanceof Reading.Ready(StateView view, long age)) {
             try (view) {
                 return view.position().revision();

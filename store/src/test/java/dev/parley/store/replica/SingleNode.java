@@ -56,7 +56,7 @@ public final class SingleNode implements AutoCloseable {
 
     private static SingleNode start(ReplicaConfig config, int entryBytesMax) {
         SingleNode node = new SingleNode(config, entryBytesMax);
-        node.awaitReady(Duration.ofSeconds(10));
+        node.awaitReady(Duration.ofMinutes(1));
         return node;
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.curator.framework.recipes.cache.ChildData;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.recipes.nodes.PersistentNode;
@@ -134,10 +135,15 @@ public final class MemberAnnouncement implements AutoCloseable {
      */
     @Override
     public void close() {
+        close(Thread.ofVirtual().name("withdraw")::start);
+    }
+
+    /** @param startThread starts the thread that withdraws the announcement */
+    void close(Function<Runnable, Thread> startThread) {
         if (closed.compareAndSet(false, true)) {
             cache.close();
             // Curator's own close tries again and again, for longer than a node has to stop.
-            Thread withdrawing = Thread.ofVirtual().name("withdraw").start(this::withdraw);
+            Thread withdrawing = startThread.apply(this::withdraw);
             try {
                 withdrawing.join(WITHDRAWN_WITHIN);
             } catch (InterruptedException interrupted) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class MemberAnnouncementTest {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final AnnouncedMember ONE = member("n1", 1);
     private static final AnnouncedMember TWO = member("n2", 2);
 
@@ -81,11 +82,20 @@ final class MemberAnnouncementTest {
 
     /** The last nodes of a cluster that is stopped at once have no quorum any more, and 10 s for everything. */
     @Test
-    void withdrawingDoesNotWaitForAnEnsembleThatIsGone() {
+    void closingDoesNotWaitForAWithdrawalThatHangs() {
         MemberAnnouncement one = MemberAnnouncement.open(first, ONE, members -> {});
         await().atMost(LIMIT).until(() -> one.present().equals(List.of(ONE)));
-        server.close();
-        assertTimeoutPreemptively(Duration.ofSeconds(3), one::close);
+        CompletableFuture<Void> ensembleAnswers = new CompletableFuture<>();
+        try {
+            assertTimeoutPreemptively(LIMIT, () -> one.close(withdraw -> Thread.startVirtualThread(() -> {
+                ensembleAnswers.join();
+                withdraw.run();
+            })));
+            assertEquals(Optional.of(List.of(ONE)), MemberAnnouncement.read(second));
+        } finally {
+            ensembleAnswers.complete(null);
+        }
+        await().atMost(LIMIT).until(() -> MemberAnnouncement.read(second).equals(Optional.of(List.of())));
     }
 
     @Test

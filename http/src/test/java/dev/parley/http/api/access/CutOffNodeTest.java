@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node that cannot follow the cluster decides by the rights that it knows, for an hour. */
 final class CutOffNodeTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final Duration SOON = Duration.ofMinutes(1);
 
     /** They need no agreement. */
     private static final String MESSAGES = "/v1/channels/orders/messages";

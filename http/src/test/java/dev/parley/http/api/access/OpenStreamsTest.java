@@ -47,8 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class OpenStreamsTest {
     private static final Duration PROMISED = Duration.ofSeconds(1);
 
-    /** For what is not timed. */
-    private static final Duration SOON = Duration.ofSeconds(10);
+    /** For what is not timed. Below the minute after which the server checks all streams anyway, which would hide a missed change. */
+    private static final Duration SOON = Duration.ofSeconds(50);
 
     private static final int ROUNDS = 5;
 
