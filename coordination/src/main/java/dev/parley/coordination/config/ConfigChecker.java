@@ -40,7 +40,7 @@ public final class ConfigChecker {
     private static final int COMPILED_MAX = 1_000;
 
     /** A compiled schema takes about sixteen times the size of its text. */
-    private static final long COMPILED_TEXT_BYTES_MAX = MemoryBudget.COMPILED_SCHEMAS.bytes() / 16;
+    static final long COMPILED_TEXT_BYTES_MAX = MemoryBudget.COMPILED_SCHEMAS.bytes() / 16;
 
     private static final int FAULTS_MAX = 100;
 
@@ -140,9 +140,13 @@ public final class ConfigChecker {
         return check(path, json, value -> faultsBy(schema, value));
     }
 
+    /** The size of the texts of all schemas that are kept in compiled form. */
+    long compiledTextBytes() {
+        return compiled.keySet().stream().mapToLong(Bytes::size).sum();
+    }
+
     private boolean hasRoomFor(Bytes schema) {
-        long textBytes = compiled.keySet().stream().mapToLong(Bytes::size).sum();
-        return compiled.size() < COMPILED_MAX && textBytes + schema.size() <= COMPILED_TEXT_BYTES_MAX;
+        return compiled.size() < COMPILED_MAX && compiledTextBytes() + schema.size() <= COMPILED_TEXT_BYTES_MAX;
     }
 
     private List<Fault> faultsBy(Bytes schema, Checked value) {

@@ -91,4 +91,15 @@ final class ConfigCheckerTest {
         assertEquals(1, rules.size());
         assertTrue(rules.getFirst().contains("a pattern looks at more than"), rules::toString);
     }
+
+    @Test
+    void compiledSchemasAreLimitedBySize() {
+        String padding = "x".repeat((int) ConfigChecker.COMPILED_TEXT_BYTES_MAX / 4);
+        for (int i = 0; i < 10; i++) {
+            String schema = "{\"const\":" + i + ",\"description\":\"" + padding + "\"}";
+            assertEquals(List.of(), rules(schema, Integer.toString(i)));
+            assertTrue(judge.compiledTextBytes() >= schema.length());
+            assertTrue(judge.compiledTextBytes() <= ConfigChecker.COMPILED_TEXT_BYTES_MAX);
+        }
+    }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.data.MemoryBudget;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +61,19 @@ class OutboxTest {
         }
         outbox.shut();
         taker.join();
+    }
+
+    @Test
+    void theOutboxesOfTwoPeersTogetherStayWithinTheBudget() {
+        byte[] large = message(64 << 10);
+        long bytesForOnePeer = 0;
+        for (LinkType link : LinkType.values()) {
+            Outbox stalled = new Outbox(link);
+            stalled.open();
+            while (stalled.offer(Priority.DATA, large)) {
+                bytesForOnePeer += large.length;
+            }
+        }
+        assertEquals(MemoryBudget.PEER_OUTBOXES.bytes(), 2 * bytesForOnePeer);
     }
 }

@@ -6,6 +6,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.RevisionRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -128,6 +129,19 @@ final class ChangeHubTest {
         Arrays.setAll(many, i -> "k" + i);
         change(Keyspace.KV, many);
         change(Keyspace.KV, many);
+
+        await("behind", Keyspace.KV, key("c"), 0);
+        await("in time", Keyspace.KV, key("c"), 1);
+
+        assertEquals(List.of("behind CHANGED"), told);
+    }
+
+    @Test
+    void revisionsWithLongKeysAreForgottenSooner() {
+        String[] keys = new String[(int) MemoryBudget.RECENT_CHANGES.bytes() / 2_000 + 1];
+        Arrays.setAll(keys, i -> "k".repeat(1_000) + i);
+        change(Keyspace.KV, keys);
+        change(Keyspace.KV, keys);
 
         await("behind", Keyspace.KV, key("c"), 0);
         await("in time", Keyspace.KV, key("c"), 1);

@@ -7,6 +7,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.Version;
@@ -15,6 +16,7 @@ import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.table.file.EncodedKeys;
 import dev.parley.store.table.file.Layer;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -237,5 +239,23 @@ final class EmptyRangesTest {
             }
             views.forEach(StateView::close);
         }
+    }
+
+    @Test
+    void rangesWithLongBoundsAreLimitedBySize() {
+        EmptyRanges ranges = new EmptyRanges();
+        List<byte[]> starts = new ArrayList<>();
+        for (int i = 0; i < 3_000; i++) {
+            starts.add(longBound(2 * i));
+            ranges.found(starts.getLast(), longBound(2 * i + 1), 1);
+        }
+
+        long kept = starts.stream().filter(start -> ranges.reach(start, 1, false).isPresent()).count();
+
+        assertEquals(MemoryBudget.EMPTY_RANGES.bytes() / 2 / (2 * 1_024), kept);
+    }
+
+    private static byte[] longBound(int number) {
+        return ByteBuffer.allocate(1_024).putInt(number).array();
     }
 }

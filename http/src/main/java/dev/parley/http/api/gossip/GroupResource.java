@@ -189,7 +189,7 @@ public final class GroupResource implements Resource {
     }
 
     /** What happens in one group from now on. */
-    private final class Events implements Answer.Stream {
+    final class Events implements Answer.Stream {
         private final String group;
         private final BlockingQueue<GroupEvent> unread = new ArrayBlockingQueue<>(UNREAD_MAX);
         private final AtomicBoolean lost = new AtomicBoolean();

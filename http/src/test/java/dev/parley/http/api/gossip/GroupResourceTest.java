@@ -5,9 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.message.Answer;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.memory.MemoryAccount;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -111,5 +119,30 @@ class GroupResourceTest {
     private static String field(HttpReply reply) {
         assertEquals(400, reply.status(), reply::toString);
         return reply.json().get("field").asText();
+    }
+
+    @Test
+    void aListenerIsToldThatItLagsWhenItsUnreadMessagesExceedItsMemory() throws IOException {
+        GossipServices gossip = TestServer.gossipedAlone();
+        AtomicInteger rounds = new AtomicInteger();
+        MemoryAccount memory = MemoryAccount.limitedTo(100_000);
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        GroupResource resource = new GroupResource(gossip.groups(), () -> 0, () -> rounds.incrementAndGet() > 1);
+        try (Answer.Stream events = resource.new Events("g", memory)) {
+            for (int i = 0; i < 5; i++) {
+                gossip.groups().broadcast("g", Bytes.utf8('"' + "x".repeat(40_000) + '"'));
+            }
+            events.writeTo(sent);
+        } finally {
+            gossip.groups().close();
+            gossip.channels().close();
+            gossip.chat().close();
+            gossip.mesh().close();
+        }
+
+        assertEquals(
+                List.of("event: message", "event: message", "event: lagged"),
+                sent.toString(StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("event:")).toList());
+        assertTrue(memory.take(100_000), "messages that were sent hold no memory");
     }
 }
