@@ -3,8 +3,9 @@ package dev.parley.coordination.config;
 import dev.parley.store.command.RolloutCommand.NoteReaders;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Limits;
-import dev.parley.store.replica.Replica;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Writes into the log which clients this node showed a new value, so that a roll-out can tell who has it and who is silent. While one group
@@ -26,8 +28,11 @@ public final class RolloutReaders implements ClientMap.Reader {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long RETRY_MILLIS = 1_000;
 
-    /** Who is forgotten here is only noted once more. */
-    private static final int SEEN_MAX = 100_000;
+    /** What a client takes in {@link #seen} and {@link #waiting}, besides the characters of its name. */
+    private static final int CLIENT_BYTES = 144;
+
+    /** Holds the 10,000 clients that a roll-out counts. Forgetting a client is harmless: its next read is recorded again. */
+    private static final long SEEN_BYTES_MAX = MemoryBudget.ROLLOUT_READERS.bytes();
 
     private record Seen(long rollout, String client) {}
 
@@ -38,6 +43,7 @@ public final class RolloutReaders implements ClientMap.Reader {
     private final Executor later = CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS);
     private final Set<Seen> seen = ConcurrentHashMap.newKeySet();
     private final Map<Group, Set<String>> waiting = new LinkedHashMap<>();
+    private final AtomicLong seenBytes = new AtomicLong();
     private boolean sending;
 
     public RolloutReaders(Replica replica) {
@@ -46,10 +52,11 @@ public final class RolloutReaders implements ClientMap.Reader {
 
     @Override
     public void read(long rollout, ConfigClient client, long since) {
-        if (seen.size() >= SEEN_MAX) {
+        if (seenBytes.get() >= SEEN_BYTES_MAX) {
             forget();
         }
         if (seen.add(new Seen(rollout, client.name()))) {
+            seenBytes.addAndGet(CLIENT_BYTES + client.name().length());
             add(new Group(rollout, since), List.of(client.name()));
             sendNext();
         }
@@ -58,6 +65,7 @@ public final class RolloutReaders implements ClientMap.Reader {
     /** Clients name themselves as they like, and while nothing can be written, their names must not fill the memory. */
     private synchronized void forget() {
         seen.clear();
+        seenBytes.set(0);
         waiting.clear();
     }
 

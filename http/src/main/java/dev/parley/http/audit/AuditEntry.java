@@ -63,6 +63,20 @@ public sealed interface AuditEntry {
             objects = List.copyOf(objects);
         }
 
+        /** Roughly what the entry takes in memory while it waits to be written. */
+        long bytes() {
+            long bytes = 300 + 2L * (user.length() + method.length() + requestId.length());
+            for (String object : objects) {
+                bytes += 48 + 2L * object.length();
+            }
+            return bytes;
+        }
+
+        /** Whether the node turned the request away, as it does for anybody who lacks a permission or arrives while it is overloaded. */
+        boolean wasRefused() {
+            return status == 401 || status == 403 || status == 503;
+        }
+
         @Override
         public void writeTo(JsonWriter json) {
             json.name("user").text(user).name("address").text(address);

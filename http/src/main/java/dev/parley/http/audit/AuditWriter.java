@@ -1,5 +1,6 @@
 package dev.parley.http.audit;
 
+import dev.parley.store.data.MemoryBudget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,6 +39,9 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     /** Entries that wait to be written. From half of it on requests are refused, because those under way need room. */
     private static final int WAITING_MAX = 4_096;
 
+    /** As {@link #WAITING_MAX}, for entries that name long keys. Includes the entries that are being written. */
+    private static final long WAITING_BYTES_MAX = MemoryBudget.AUDIT_QUEUE.bytes();
+
     private static final int WRITTEN_AT_ONCE_MAX = 256;
     private static final long TRIED_AGAIN_AFTER_MILLIS = 500;
     private static final long CLOSED_WITHIN_MILLIS = 2_000;
@@ -52,6 +56,10 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     private record Waiting(Optional<AuditEntry> entry, CompletableFuture<Boolean> safe) {
         static Waiting of(Optional<AuditEntry> entry) {
             return new Waiting(entry, new CompletableFuture<>());
+        }
+
+        long bytes() {
+            return entry.orElse(null) instanceof AuditEntry.Answered answered ? answered.bytes() : 0;
         }
 
         boolean isSafe(long withinMillis) {
@@ -73,6 +81,7 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     private final AuditFiles files;
     private final LongSupplier epochMillis;
     private final BlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+    private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -126,7 +135,7 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
 
     @Override
     public boolean hasRoom() {
-        return whenFull == WhenFull.DROP || writable && waiting.size() < WAITING_MAX / 2;
+        return whenFull == WhenFull.DROP || writable && waiting.size() < WAITING_MAX / 2 && waitingBytes.get() < WAITING_BYTES_MAX / 2;
     }
 
     @Override
@@ -137,8 +146,13 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     @Override
     public boolean add(AuditEntry.Answered answered) {
         Waiting next = Waiting.of(Optional.of(answered));
-        boolean taken = waiting.offer(next);
+        long bytes = answered.bytes();
+        // A complete log must not lose a request that it has admitted. hasRoom() stops further ones instead.
+        boolean mustBeKept = isWaitedFor() && !answered.wasRefused();
+        boolean fits = waitingBytes.addAndGet(bytes) <= WAITING_BYTES_MAX;
+        boolean taken = (fits || mustBeKept) && waiting.offer(next);
         if (!taken) {
+            waitingBytes.addAndGet(-bytes);
             dropped.incrementAndGet();
         }
         begin();
@@ -188,6 +202,7 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
                 if (isWaitedFor()) {
                     untilDone(files::sync, next);
                 }
+                next.forEach(each -> waitingBytes.addAndGet(-each.bytes()));
                 next.forEach(each -> each.safe().complete(writable));
             }
         } catch (InterruptedException stopped) {

@@ -165,7 +165,7 @@ public final class HeapShare {
     /** Thousands of open requests leave less room for large ones. */
     private long limit() {
         long excess = openRequests.get() * OPEN_REQUEST_BYTES - OPEN_REQUESTS_BYTES_MAX;
-        return bytesMax - Math.clamp(excess, 0, bytesMax / 3);
+        return bytesMax - Math.clamp(excess, 0, bytesMax / 2);
     }
 
     private boolean isFree(long bytes) {

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.audit.AuditWriter.WhenFull;
+import dev.parley.store.data.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,44 @@ final class AuditWriterTest {
             assertTrue(log.add(REQUEST));
             assertEquals(
                     3, Files.readAllLines(directory.resolve("audit/audit.log")).size());
+        }
+    }
+
+    private static AuditEntry.Answered withLongKeys(int status) {
+        List<String> objects = Collections.nCopies(10, "write key " + "k".repeat(1_024));
+        return new AuditEntry.Answered(0, "ann", "", "POST", "/v1/txn", objects, false, status, 0, "");
+    }
+
+    @Test
+    void entriesWithLongKeysAreLimitedBySizeAndFreeTheirMemoryOnceWritten() throws IOException {
+        Files.writeString(directory.resolve("audit"), "in the way");
+        try (AuditWriter log = open(WhenFull.DROP)) {
+            AuditEntry.Answered large = withLongKeys(200);
+            for (int i = 0; i < 1_000; i++) {
+                log.add(large);
+            }
+            long dropped = 1_000 - MemoryBudget.AUDIT_QUEUE.bytes() / large.bytes();
+            assertEquals(dropped, log.dropped());
+
+            Files.delete(directory.resolve("audit"));
+            await().until(() -> {
+                long before = log.dropped();
+                log.add(large);
+                return log.dropped() == before;
+            });
+        }
+    }
+
+    @Test
+    void aLogThatMustBeCompleteKeepsAdmittedRequestsBeyondTheSizeLimit() throws IOException {
+        Files.writeString(directory.resolve("audit"), "in the way");
+        try (AuditWriter log = open(WhenFull.REFUSE)) {
+            for (int i = 0; i < 200; i++) {
+                log.add(withLongKeys(200));
+            }
+            assertEquals(0, log.dropped());
+            log.add(withLongKeys(403));
+            assertEquals(1, log.dropped());
         }
     }
 }

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which clients lose their memory or their download slot, and when. */
@@ -71,5 +73,21 @@ class EvictionTest {
 
         assertTrue(slots.tryAcquire(new Client()).isPresent());
         assertTrue(slots.tryAcquire(new Client()).isEmpty());
+    }
+
+    /** The manual promises room for 5,000 streams within the limits of the default heap. */
+    @Test
+    void idleStreamsAndLargeRequestsShareOneLimit() {
+        long limit = MemoryBudget.REQUESTS.bytes(368 << 20);
+        HeapShare heap = new HeapShare(limit);
+        HeapShare.Part large = heap.part();
+        List<HeapShare.Part> streams = Stream.generate(heap::part).limit(5_000).toList();
+        long left = limit + MemoryBudget.OPEN_REQUESTS.bytes() - streams.size() * 10_000L;
+
+        assertFalse(large.hasRoom(left + 1));
+        assertTrue(large.hasRoom(limit / 2));
+
+        streams.forEach(HeapShare.Part::close);
+        assertTrue(large.hasRoom(limit));
     }
 }

@@ -6,6 +6,9 @@ package dev.parley.store.data;
  *
  * <p>The limits must add up to less than the launcher's default heap, which {@code MemoryBudgetTest} checks. Anything new that grows with
  * client input needs a constant here. The figures are for default settings and a cluster of three nodes.
+ *
+ * <p>Connections and leases are limited by number only, and their maximums do not fit into the default heap on top of these limits. The sum
+ * covers about 5,000 open requests. {@code docs/operating/memory.md} says how much heap to add for more.
  */
 public enum MemoryBudget {
     /** Request bodies and responses in flight, including what streams have buffered for their clients: a quarter of the heap. */
@@ -16,8 +19,8 @@ public enum MemoryBudget {
         }
     },
 
-    /** The fixed cost of open requests, such as idle watches. Any excess reduces {@link #REQUESTS}, by a third at most. */
-    OPEN_REQUESTS(16),
+    /** The fixed cost of open requests, such as idle watches. Any excess reduces {@link #REQUESTS}, by half at most. */
+    OPEN_REQUESTS(4),
 
     /** Commands that wait to be sent to the log. */
     WRITE_QUEUE(16),
@@ -66,6 +69,9 @@ public enum MemoryBudget {
     /** Recent messages of all chat rooms, kept for connected clients. */
     CHAT_RECENT(4),
 
+    /** Chat history that is being sent to clients that have just connected. */
+    CHAT_CATCH_UP(5),
+
     /** Group members; a third for each node through which they joined. */
     GROUP_MEMBERS(9),
 
@@ -74,6 +80,15 @@ public enum MemoryBudget {
 
     /** Output of all processes that waits to be written to disk. */
     PROCESS_OUTPUT(4),
+
+    /** Audit entries that wait to be written to disk. */
+    AUDIT_QUEUE(2),
+
+    /** Tickets that were used and have not expired yet. */
+    USED_TICKETS(2),
+
+    /** The names of clients that have read a value of a roll-out from this node. */
+    ROLLOUT_READERS(4),
 
     /** An allowance, not a limit: the idle node, and small records such as events, lease timers and cached logins. */
     BASELINE(24);

@@ -7,6 +7,8 @@ import dev.parley.store.chat.ChatHistory;
 import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.RoomRetention;
+import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.memory.MemoryAccount;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,6 +38,7 @@ public final class Chat implements AutoCloseable {
     private final Rooms rooms;
     private final HistoryWriter writer;
     private final ChatReplication links;
+    private final MemoryAccount catchUpMemory = MemoryAccount.limitedTo(MemoryBudget.CHAT_CATCH_UP.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
     private long retainAtNanos;
 
@@ -215,7 +218,11 @@ public final class Chat implements AutoCloseable {
 
     /** Reads a room from a point in its history on: nothing is missing and nothing comes twice between the two. One thread. */
     public interface Follower {
+        /** What the client gets first. Its messages count against {@code MemoryBudget.CHAT_CATCH_UP} until they are released. */
         Start start();
+
+        /** Frees the messages of {@link #start}. Must be called once they are sent, or cannot be sent. May be called twice. */
+        void releaseStart();
 
         /** Who are new, waiting for a moment; empty when the reader was too slow and missed some. */
         Optional<List<Followed>> await(Duration patience) throws InterruptedException;
@@ -226,7 +233,7 @@ public final class Chat implements AutoCloseable {
 
     /** @param origin as in {@link #post} */
     public Follower follow(String name, Optional<ChatPosition> after, int lastMax, int missedMax, Object origin) {
-        return rooms.roomToFollow(name).follow(after, lastMax, missedMax, origin);
+        return rooms.roomToFollow(name).follow(after, lastMax, missedMax, origin, catchUpMemory);
     }
 
     /** What was acknowledged is on disk. May be called twice. */

@@ -9,6 +9,7 @@ import dev.parley.store.chat.RoomPages;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.memory.MemoryAccount;
 import dev.parley.store.storage.DamagedTables;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -32,6 +33,9 @@ final class Room implements RetentionLimit.Buffer {
 
     /** This many messages of the largest size fit into {@link #MISSED_BYTES_MAX}. */
     private static final int MISSED_ALWAYS_FITTING = 250;
+
+    /** A follower gets this much even when the memory for catching up is exhausted. It holds any message, and fits into a socket's buffer. */
+    private static final int UNCOUNTED_START_BYTES = 32 << 10;
 
     private static final int AUTHORS_OF_CHEAP_POSITION = 8;
     private static final int POSITION_EVERY = 16;
@@ -234,9 +238,30 @@ final class Room implements RetentionLimit.Buffer {
      * Everything the position does not cover, or else the last messages, and what comes from then on.
      *
      * @param origin whose own messages are marked
+     * @param memory shared by all followers; when it is short, a follower gets fewer messages and catches up in more turns
      */
-    Chat.Follower follow(Optional<ChatPosition> after, int lastMax, int missedMax, Object origin) {
-        return new Reader(start(after, lastMax, missedMax), origin);
+    Chat.Follower follow(Optional<ChatPosition> after, int lastMax, int missedMax, Object origin, MemoryAccount memory) {
+        Chat.Start start = start(after, lastMax, missedMax);
+        while (!memory.take(countedBytes(start))) {
+            start = firstHalf(start, after);
+        }
+        return new Reader(start, origin, memory);
+    }
+
+    private static long countedBytes(Chat.Start start) {
+        long bytes = start.messages().stream().mapToLong(ChatMessage::bytes).sum();
+        return bytes <= UNCOUNTED_START_BYTES || start.messages().size() == 1 ? 0 : bytes;
+    }
+
+    private static Chat.Start firstHalf(Chat.Start start, Optional<ChatPosition> after) {
+        List<ChatMessage> half = List.copyOf(start.messages().subList(0, start.messages().size() / 2));
+        String position = half.getLast().id().text();
+        if (after.orElse(null) instanceof ChatPosition.Seen(var before)) {
+            Coverage seen = new Coverage(before);
+            half.forEach(seen::add);
+            position = new ChatPosition.Seen(seen).text();
+        }
+        return new Chat.Start(half, true, position, start.cursor());
     }
 
     private Chat.Start start(Optional<ChatPosition> after, int lastMax, int missedMax) {
@@ -284,19 +309,27 @@ final class Room implements RetentionLimit.Buffer {
     private final class Reader implements Chat.Follower {
         private static final int BATCH_MAX = 200;
 
-        private final Chat.Start start;
         private final Object origin;
+        private final MemoryAccount memory;
+        private Chat.Start start;
         private long cursor;
 
-        Reader(Chat.Start start, Object origin) {
+        Reader(Chat.Start start, Object origin, MemoryAccount memory) {
+            this.memory = memory;
             this.start = start;
             this.origin = origin;
             this.cursor = start.cursor();
         }
 
         @Override
-        public Chat.Start start() {
+        public synchronized Chat.Start start() {
             return start;
+        }
+
+        @Override
+        public synchronized void releaseStart() {
+            memory.release(countedBytes(start));
+            start = new Chat.Start(List.of(), start.incomplete(), start.position(), start.cursor());
         }
 
         @Override

@@ -7,11 +7,13 @@ import dev.parley.coordination.process.ProcessHost.LogListener;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Texts;
 import dev.parley.store.memory.MemoryAccount;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -35,7 +37,10 @@ final class Outputs implements AutoCloseable {
     private final MemoryAccount memory = MemoryAccount.limitedTo(MemoryBudget.PROCESS_OUTPUT.bytes());
     private final OutputConfig config;
     private final LongSupplier epochMillis;
-    private final Map<String, Voice> voices = new ConcurrentHashMap<>();
+
+    /** A voice lives for as long as a sink, a follower or a task refers to it. A later one continues from the files. */
+    private final Map<String, WeakReference<Voice>> voices = new ConcurrentHashMap<>();
+
     private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
     private final Map<String, List<LogListener>> listeners = new HashMap<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -112,13 +117,30 @@ final class Outputs implements AutoCloseable {
     }
 
     Kind.LogSink sink(String name) {
-        return voices.computeIfAbsent(name, Voice::new)::say;
+        return voice(name)::say;
+    }
+
+    /** Synchronized so that a process never has two voices, which would give two lines the same number. */
+    private synchronized Voice voice(String name) {
+        WeakReference<Voice> known = voices.get(name);
+        Voice voice = known == null ? null : known.get();
+        if (voice == null) {
+            voices.values().removeIf(unused -> unused.refersTo(null));
+            voice = new Voice(name);
+            voices.put(name, new WeakReference<>(voice));
+        }
+        return voice;
+    }
+
+    /** Whether anything of this process is still kept in memory. */
+    boolean remembers(String name) {
+        return voices.containsKey(name);
     }
 
     AutoCloseable follow(String name, int newest, LogListener listener) {
-        Voice voice = voices.computeIfAbsent(name, Voice::new);
+        Voice voice = voice(name);
         tasks.add(new Task.Follow(voice, Math.clamp(newest, 0, NEWEST_MAX), voice.next(), listener));
-        return () -> tasks.add(new Task.Leave(name, listener));
+        return () -> tasks.add(new Task.Leave(voice.name, listener));
     }
 
     private void write() {
@@ -134,7 +156,7 @@ final class Outputs implements AutoCloseable {
                 case Task.Follow follow -> begin(follow);
                 case Task.Leave(String name, LogListener listener) -> leave(name, listener);
                 case Task.End end -> {
-                    voices.values().forEach(Voice::write);
+                    voices.values().stream().map(WeakReference::get).filter(Objects::nonNull).forEach(Voice::write);
                     return;
                 }
             }

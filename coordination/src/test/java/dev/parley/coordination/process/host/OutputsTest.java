@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -211,5 +212,24 @@ class OutputsTest {
         String long2 = "x".repeat(400) + "2";
         assertNotEquals(OutputFiles.fileName(long1), OutputFiles.fileName(long2));
         assertTrue(OutputFiles.fileName(long1).length() < 200);
+    }
+
+    @Test
+    void aProcessThatIsGoneIsForgottenAndItsNumbersContinueWhenItReturns() throws Exception {
+        try (Outputs outputs = open(1 << 20, 3)) {
+            LogSink running = outputs.sink("running");
+            outputs.sink("a").line("out", "first");
+            AtomicInteger others = new AtomicInteger();
+            await().atMost(LONG).until(() -> {
+                outputs.sink("other-" + others.incrementAndGet()).line("out", "replaces the writer's last task");
+                System.gc();
+                return !outputs.remembers("a");
+            });
+            assertTrue(outputs.remembers("running"));
+            running.line("out", "still in use");
+
+            outputs.sink("a").line("out", "second");
+            assertEquals(List.of(new LogLine(1, 42, "out", "first"), new LogLine(2, 42, "out", "second")), all(outputs));
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.parley.http.api.access;
 
 import dev.parley.http.api.cluster.Signer;
 import dev.parley.http.message.Numbers;
+import dev.parley.store.data.MemoryBudget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -20,13 +21,18 @@ import java.util.random.RandomGenerator;
 final class Tickets {
     static final Duration VALID_FOR = Duration.ofSeconds(30);
 
+    /** What a used ticket takes in {@link #used}. */
+    private static final int USED_BYTES = 96;
+
     /** That were used within {@link #VALID_FOR}. When there are more, no others are taken: a used one must not be forgotten. */
-    static final int USED_MAX = 100_000;
+    static final int USED_MAX = (int) (MemoryBudget.USED_TICKETS.bytes() / USED_BYTES);
 
     private static final int RANDOM_BYTES = 12;
     private static final String SIGNED_AS = "ticket.";
 
-    private final Map<String, Long> used = new LinkedHashMap<>();
+    /** When each used ticket expires, by its first 64 random bits, so that a long credential takes no more memory than a short one. */
+    private final Map<Long, Long> used = new LinkedHashMap<>();
+
     private final RandomGenerator random;
     private final LongSupplier epochMillis;
     private final Signer signer;
@@ -58,17 +64,17 @@ final class Tickets {
         String content = text.substring(0, end);
         String[] parts = content.split("\\.", -1);
         long expires = Numbers.parse(parts[1]).orElse(0L);
-        return expires > epochMillis.getAsLong() && isFirst(content, expires)
+        return expires > epochMillis.getAsLong() && isFirst(HexFormat.fromHexDigitsToLong(parts[2], 0, 16), expires)
                 ? Optional.of(new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8))
                 : Optional.empty();
     }
 
-    private synchronized boolean isFirst(String content, long expires) {
+    private synchronized boolean isFirst(long id, long expires) {
         long now = epochMillis.getAsLong();
         var oldest = used.values().iterator();
         while (oldest.hasNext() && oldest.next() <= now) {
             oldest.remove();
         }
-        return used.size() < USED_MAX && used.putIfAbsent(content, expires) == null;
+        return used.size() < USED_MAX && used.putIfAbsent(id, expires) == null;
     }
 }

@@ -199,13 +199,9 @@ public final class ChatResource implements Resource {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             EventWriter writer = new EventWriter(out, desk.nanos());
-            Chat.Start start = follower.start();
-            for (int i = 0; i < start.messages().size(); i++) {
-                boolean last = i == start.messages().size() - 1;
-                write(writer, start.messages().get(i), last ? Optional.of(start.position()) : Optional.empty());
-            }
-            writer.flushOrKeepAlive();
-            boolean reading = !start.incomplete();
+            writeMissed(writer, follower.start());
+            follower.releaseStart();
+            boolean reading = !follower.start().incomplete();
             while (reading && !desk.stopping().getAsBoolean()) {
                 Optional<List<Chat.Followed>> found = await();
                 for (Chat.Followed followed : found.orElse(List.of())) {
@@ -217,6 +213,14 @@ public final class ChatResource implements Resource {
             writer.event(
                     reading ? "closing" : "lagged", "", json -> json.object().end());
             writer.flush();
+        }
+
+        private void writeMissed(EventWriter writer, Chat.Start start) throws IOException {
+            for (int i = 0; i < start.messages().size(); i++) {
+                boolean last = i == start.messages().size() - 1;
+                write(writer, start.messages().get(i), last ? Optional.of(start.position()) : Optional.empty());
+            }
+            writer.flushOrKeepAlive();
         }
 
         private void write(EventWriter writer, ChatMessage message, Optional<String> position) throws IOException {
@@ -236,6 +240,8 @@ public final class ChatResource implements Resource {
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            follower.releaseStart();
+        }
     }
 }

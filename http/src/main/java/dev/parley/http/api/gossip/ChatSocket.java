@@ -112,13 +112,9 @@ final class ChatSocket implements WebSocketHandler {
 
     private void write(Chat.Follower follower) {
         try {
-            Chat.Start start = follower.start();
-            String position = start.position();
-            boolean served = send(ChatJson.frame("history", json -> {
-                ChatJson.list(json, start.messages());
-                json.name("position").text(start.position());
-            }));
-            if (start.incomplete()) {
+            boolean served = sendHistory(follower);
+            String position = follower.start().position();
+            if (follower.start().incomplete()) {
                 lagged(position);
                 return;
             }
@@ -144,6 +140,18 @@ final class ChatSocket implements WebSocketHandler {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean sendHistory(Chat.Follower follower) {
+        try {
+            Chat.Start start = follower.start();
+            return send(ChatJson.frame("history", json -> {
+                ChatJson.list(json, start.messages());
+                json.name("position").text(start.position());
+            }));
+        } finally {
+            follower.releaseStart();
         }
     }
 

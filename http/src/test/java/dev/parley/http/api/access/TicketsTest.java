@@ -1,6 +1,7 @@
 package dev.parley.http.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 import java.util.Random;
@@ -29,5 +30,20 @@ final class TicketsTest {
         millis.incrementAndGet();
         assertEquals(Optional.empty(), tickets.redeem(late));
         assertEquals(Optional.empty(), tickets.redeem("no ticket"));
+    }
+
+    @Test
+    void aFullListRefusesNewTicketsAndForgetsNoUsedOne() {
+        String first = tickets.make("token 1");
+        assertTrue(tickets.redeem(first).isPresent());
+        for (int i = 1; i < Tickets.USED_MAX; i++) {
+            assertTrue(tickets.redeem(tickets.make("token 1")).isPresent());
+        }
+        assertTrue(Tickets.USED_MAX >= 20_000, "each connection of a node can use a ticket");
+        assertEquals(Optional.empty(), tickets.redeem(tickets.make("token 1")));
+        assertEquals(Optional.empty(), tickets.redeem(first));
+
+        millis.addAndGet(Tickets.VALID_FOR.toMillis());
+        assertTrue(tickets.redeem(tickets.make("token 1")).isPresent());
     }
 }

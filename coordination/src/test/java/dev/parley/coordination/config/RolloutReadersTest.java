@@ -1,0 +1,48 @@
+package dev.parley.coordination.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.parley.store.replica.Replica;
+import dev.parley.store.rollout.ConfigClient;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+final class RolloutReadersTest {
+    private final RolloutReaders readers = new RolloutReaders(replicaThatAcceptsEverything());
+    private int commands;
+
+    @SuppressWarnings("unchecked")
+    private Replica replicaThatAcceptsEverything() {
+        return (Replica) Proxy.newProxyInstance(
+                Replica.class.getClassLoader(), new Class<?>[] {Replica.class}, (proxy, submit, arguments) -> {
+                    commands++;
+                    ((Consumer<Replica.Result>) arguments[2]).accept(new Replica.Result.Decided(null, commands));
+                    return null;
+                });
+    }
+
+    /** Each client has a name of the greatest length. */
+    private void read(int from, int to) {
+        for (int i = from; i < to; i++) {
+            readers.read(1, new ConfigClient("c".repeat(122) + (100_000 + i), List.of()), 1);
+        }
+    }
+
+    @Test
+    void allClientsThatARolloutCountsAreRecordedOnlyOnce() {
+        read(0, 10_000);
+        read(0, 10_000);
+
+        assertEquals(10_000, commands);
+    }
+
+    @Test
+    void clientsAreForgottenWhenTheirNamesExceedTheMemoryLimit() {
+        read(0, 20_000);
+        read(0, 1);
+
+        assertEquals(20_001, commands);
+    }
+}
