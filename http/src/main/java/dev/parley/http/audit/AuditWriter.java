@@ -135,7 +135,8 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
 
     @Override
     public boolean hasRoom() {
-        return whenFull == WhenFull.DROP || writable && waiting.size() < WAITING_MAX / 2 && waitingBytes.get() < WAITING_BYTES_MAX / 2;
+        return whenFull == WhenFull.DROP
+                || writable && waiting.size() < WAITING_MAX / 2 && waitingBytes.get() < WAITING_BYTES_MAX / 2;
     }
 
     @Override

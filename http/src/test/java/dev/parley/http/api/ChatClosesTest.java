@@ -1,6 +1,7 @@
 package dev.parley.http.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -172,22 +173,36 @@ class ChatClosesTest {
             }
         }
         assertTrue(seen.size() < count, "it was to miss something");
-        try (Slow again = new Slow(server.port(), "/v1/chat/rooms/r/ws?user=slow&after=" + after)) {
-            again.read().json().get("messages").forEach(message -> collect(seen, message));
+        while (seen.size() < count) { // one history frame holds at most 4 MiB
+            try (Slow again = new Slow(server.port(), "/v1/chat/rooms/r/ws?user=slow&after=" + after)) {
+                JsonNode missed = again.read().json().get("messages");
+                assertFalse(missed.isEmpty(), () -> "only " + seen.size() + " messages arrived");
+                missed.forEach(message -> collect(seen, message));
+                if (seen.size() < count) {
+                    JsonNode lagged = again.read().json();
+                    assertEquals("lagged", lagged.get("type").asText());
+                    assertEquals(4008, again.read().closeCode());
+                    after = lagged.get("after").asText();
+                }
+            }
         }
         assertEquals(count, seen.size());
     }
 
     @Test
-    @DisplayName("who begins one room too many is closed with 1013, and others go on")
-    void whoBeginsOneRoomTooManyIsClosedWith1013() throws Exception {
+    void aMessageForOneRoomTooManyIsRefusedWithTheLimitAndOtherRoomsKeepWorking() throws Exception {
         post(1_000, i -> "room-" + i, i -> "x");
         try (Slow client = new Slow(server.port(), "/v1/chat/rooms/one-too-many/ws")) {
             client.say("x");
-            assertEquals(1013, client.readAll().getLast().closeCode());
+            JsonNode frame;
+            do {
+                frame = client.read().json();
+            } while (Set.of("history", "presence").contains(frame.get("type").asText()));
+            assertEquals("error", frame.get("type").asText());
+            assertTrue(frame.get("problem").toString().contains("limit-reached"), frame::toString);
         }
         assertEquals(
-                503,
+                409,
                 server.post("/v1/chat/rooms/one-too-many/messages", "{\"text\":\"x\"}")
                         .status());
         assertEquals(

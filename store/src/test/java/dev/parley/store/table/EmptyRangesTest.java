@@ -250,7 +250,9 @@ final class EmptyRangesTest {
             ranges.found(starts.getLast(), longBound(2 * i + 1), 1);
         }
 
-        long kept = starts.stream().filter(start -> ranges.reach(start, 1, false).isPresent()).count();
+        long kept = starts.stream()
+                .filter(start -> ranges.reach(start, 1, false).isPresent())
+                .count();
 
         assertEquals(MemoryBudget.EMPTY_RANGES.bytes() / 2 / (2 * 1_024), kept);
     }

@@ -240,7 +240,8 @@ final class Room implements RetentionLimit.Buffer {
      * @param origin whose own messages are marked
      * @param memory shared by all followers; when it is short, a follower gets fewer messages and catches up in more turns
      */
-    Chat.Follower follow(Optional<ChatPosition> after, int lastMax, int missedMax, Object origin, MemoryAccount memory) {
+    Chat.Follower follow(
+            Optional<ChatPosition> after, int lastMax, int missedMax, Object origin, MemoryAccount memory) {
         Chat.Start start = start(after, lastMax, missedMax);
         while (!memory.take(countedBytes(start))) {
             start = firstHalf(start, after);
@@ -254,7 +255,8 @@ final class Room implements RetentionLimit.Buffer {
     }
 
     private static Chat.Start firstHalf(Chat.Start start, Optional<ChatPosition> after) {
-        List<ChatMessage> half = List.copyOf(start.messages().subList(0, start.messages().size() / 2));
+        List<ChatMessage> half =
+                List.copyOf(start.messages().subList(0, start.messages().size() / 2));
         String position = half.getLast().id().text();
         if (after.orElse(null) instanceof ChatPosition.Seen(var before)) {
             Coverage seen = new Coverage(before);

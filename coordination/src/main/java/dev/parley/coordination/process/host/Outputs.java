@@ -156,7 +156,10 @@ final class Outputs implements AutoCloseable {
                 case Task.Follow follow -> begin(follow);
                 case Task.Leave(String name, LogListener listener) -> leave(name, listener);
                 case Task.End end -> {
-                    voices.values().stream().map(WeakReference::get).filter(Objects::nonNull).forEach(Voice::write);
+                    voices.values().stream()
+                            .map(WeakReference::get)
+                            .filter(Objects::nonNull)
+                            .forEach(Voice::write);
                     return;
                 }
             }

@@ -85,9 +85,14 @@ final class ChatMemoryTest {
     @Test
     void followersShareOneLimitUntilTheyHaveSentTheirHistory() {
         post("r", 1, 20);
-        List<Chat.Follower> followers = List.of(follow("r", Optional.empty()), follow("r", Optional.empty()), follow("r", Optional.empty()));
-        assertEquals(List.of(20, 10, 1), followers.stream().map(each -> each.start().messages().size()).toList());
-        assertEquals(List.of(false, true, true), followers.stream().map(each -> each.start().incomplete()).toList());
+        List<Chat.Follower> followers =
+                List.of(follow("r", Optional.empty()), follow("r", Optional.empty()), follow("r", Optional.empty()));
+        assertEquals(
+                List.of(20, 10, 1),
+                followers.stream().map(each -> each.start().messages().size()).toList());
+        assertEquals(
+                List.of(false, true, true),
+                followers.stream().map(each -> each.start().incomplete()).toList());
 
         followers.forEach(Chat.Follower::releaseStart);
         followers.forEach(Chat.Follower::releaseStart);
@@ -101,11 +106,14 @@ final class ChatMemoryTest {
     @ValueSource(strings = {"a position", "the id of a message", "nothing"})
     void withoutMemoryAFollowerGetsEveryMessageOnceInSeveralTurns(String startsWith) {
         post("r", 1, 1);
-        Optional<ChatPosition> after = switch (startsWith) {
-            case "a position" -> ChatPosition.parse(follow("r", Optional.empty()).start().position());
-            case "the id of a message" -> ChatPosition.parse(message("r", 1).id().text());
-            default -> Optional.empty();
-        };
+        Optional<ChatPosition> after =
+                switch (startsWith) {
+                    case "a position" ->
+                        ChatPosition.parse(follow("r", Optional.empty()).start().position());
+                    case "the id of a message" ->
+                        ChatPosition.parse(message("r", 1).id().text());
+                    default -> Optional.empty();
+                };
         post("r", 2, 21);
         assertTrue(catchUp.take(30 * MESSAGE_BYTES));
 

@@ -229,7 +229,8 @@ class OutputsTest {
             running.line("out", "still in use");
 
             outputs.sink("a").line("out", "second");
-            assertEquals(List.of(new LogLine(1, 42, "out", "first"), new LogLine(2, 42, "out", "second")), all(outputs));
+            assertEquals(
+                    List.of(new LogLine(1, 42, "out", "first"), new LogLine(2, 42, "out", "second")), all(outputs));
         }
     }
 }

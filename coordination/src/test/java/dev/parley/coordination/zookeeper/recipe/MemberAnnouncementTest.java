@@ -87,10 +87,12 @@ final class MemberAnnouncementTest {
         await().atMost(LIMIT).until(() -> one.present().equals(List.of(ONE)));
         CompletableFuture<Void> ensembleAnswers = new CompletableFuture<>();
         try {
-            assertTimeoutPreemptively(LIMIT, () -> one.close(withdraw -> Thread.startVirtualThread(() -> {
-                ensembleAnswers.join();
-                withdraw.run();
-            })));
+            assertTimeoutPreemptively(
+                    LIMIT,
+                    () -> one.close(withdraw -> Thread.startVirtualThread(() -> {
+                        ensembleAnswers.join();
+                        withdraw.run();
+                    })));
             assertEquals(Optional.of(List.of(ONE)), MemberAnnouncement.read(second));
         } finally {
             ensembleAnswers.complete(null);

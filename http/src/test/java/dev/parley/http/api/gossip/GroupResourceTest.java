@@ -142,7 +142,10 @@ class GroupResourceTest {
 
         assertEquals(
                 List.of("event: message", "event: message", "event: lagged"),
-                sent.toString(StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("event:")).toList());
+                sent.toString(StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> line.startsWith("event:"))
+                        .toList());
         assertTrue(memory.take(100_000), "messages that were sent hold no memory");
     }
 }
