@@ -148,6 +148,7 @@ class ArchitectureTest {
                                 "dev.parley.http.message..",
                                 "dev.parley.http",
                                 "dev.parley.coordination.json..",
+                                "dev.parley.store.memory..",
                                 "dev.parley.store.data..",
                                 "dev.parley.store.command.."))));
     }
