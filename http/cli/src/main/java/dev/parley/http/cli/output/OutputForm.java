@@ -26,8 +26,11 @@ public final class OutputForm {
         }
     }
 
+    // Reflection returns methods in no fixed order, so the help would list these two options differently from run to
+    // run.
     @Option(
             names = {"-o", "--output"},
+            order = 1,
             paramLabel = "<form>",
             completionCandidates = Names.class,
             description = "table or json; errors are JSON then, too.")
@@ -42,7 +45,7 @@ public final class OutputForm {
         chosen = form;
     }
 
-    @Option(names = "--json", description = "The same as --output json.")
+    @Option(names = "--json", order = 2, description = "The same as --output json.")
     void json(boolean given) {
         if (given) {
             choose(JSON);
