@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Assertions;
 
 /** This program as it was before a level of entries in the log: it neither reads nor announces that. */
 final class FormerBuild {
-    private static final Path SOURCES =
-            Path.of("../../store/src/main/java/dev/parley/store");
+    private static final Path SOURCES = Path.of("../../store/src/main/java/dev/parley/store");
 
     /** All that have the level compiled into them. */
     private static final List<String> CHANGED =
