@@ -51,9 +51,18 @@ public final class ProcessGroup {
             if (left.isEmpty()) {
                 return;
             }
-            left.forEach(ProcessHandle::destroyForcibly);
+            left.forEach(this::killWithItsGroup);
             pause();
         }
+    }
+
+    /** A marked process may lead a group whose other members have lost the mark. */
+    private void killWithItsGroup(ProcessHandle process) {
+        var led = new ProcessGroup(process.pid(), "", user);
+        if (led.isRunningMember(process.pid())) {
+            led.signal("KILL");
+        }
+        process.destroyForcibly();
     }
 
     /** Sends a signal, such as {@code TERM}, to the whole group. */

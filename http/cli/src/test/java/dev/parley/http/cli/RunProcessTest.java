@@ -1,6 +1,7 @@
 package dev.parley.http.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only a JVM of its own can show of {@code parley run}: the signals that it receives. */
 @Tag("extended")
@@ -57,6 +60,23 @@ final class RunProcessTest {
             run.kill();
 
             ParleyProcess.await("end of " + pids, () -> pids.stream().noneMatch(RunProcessTest::isRunning));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aProcessWithoutTheMarkEndsWithTheMarkedLeaderOfItsGroup(boolean killed) {
+        try (ParleyProcess run = run("setsid sh -c 'env -i sh -c \"echo \\$\\$; exec sleep 600\" & wait' & wait")) {
+            String pid = run.awaitLine(line -> true);
+            assertTrue(isRunning(pid));
+
+            if (killed) {
+                run.kill();
+            } else {
+                run.terminate();
+            }
+
+            ParleyProcess.await("end of " + pid, () -> !isRunning(pid));
         }
     }
 

@@ -28,7 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 final class ChildProcess implements AutoCloseable {
     /**
      * Reads the id of the group, then one more line that dismisses it. The search for the mark finds processes that left the group, and a
-     * child whose id the JVM had no time to send.
+     * child whose id the JVM had no time to send. The group of each marked process is killed too, since its members may have lost the mark.
      */
     private static final String WATCHDOG = """
             trap '' HUP INT TERM
@@ -36,7 +36,7 @@ final class ChildProcess implements AutoCloseable {
             if [ -n "$group" ]; then kill -s KILL -- "-$group" "$group"; else sleep 1; fi
             for file in $(grep -lzxF "$1" /proc/[0-9]*/environ); do
               file=${file%/environ}
-              kill -s KILL "${file#/proc/}"
+              kill -s KILL -- "-${file#/proc/}" "${file#/proc/}"
             done
             """;
 
