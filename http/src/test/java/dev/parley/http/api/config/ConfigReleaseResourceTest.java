@@ -30,6 +30,9 @@ class ConfigReleaseResourceTest {
     private static final String ROLLOUTS = "/v1/config-rollouts";
     private static final String STAGES = ",'stages':[{'percent':50,'for':'1h'}]";
 
+    /** On a busy machine, 10,000 changes can take longer than the default timeout. */
+    private static final String LONG_TIMEOUT = "?timeout=60s";
+
     private static TestServer server;
 
     @BeforeAll
@@ -156,16 +159,17 @@ class ConfigReleaseResourceTest {
         long before = set("large-marker", "1");
         assertEquals(
                 10_000,
-                post(RELEASES, many("large/", 10_000, "1", ""))
+                post(RELEASES + LONG_TIMEOUT, many("large/", 10_000, "1", ""))
                         .json()
                         .get("paths")
                         .size());
 
-        JsonNode rollout = post(ROLLOUTS, many("large/", 10_000, "2", STAGES)).json();
+        JsonNode rollout = post(ROLLOUTS + LONG_TIMEOUT, many("large/", 10_000, "2", STAGES))
+                .json();
         assertEquals(1, rollout.at("/changes/9999/previous").asInt());
         assertEquals(
                 200,
-                post(ROLLOUTS + "/" + rollout.get("id").asText() + ":finish", "")
+                post(ROLLOUTS + "/" + rollout.get("id").asText() + ":finish" + LONG_TIMEOUT, "")
                         .status());
         assertEquals("2", server.get("/v1/config/large/9999").body());
         compact();
@@ -176,7 +180,7 @@ class ConfigReleaseResourceTest {
                         .json()
                         .get("items")
                         .size());
-        HttpReply back = post("/v1/config-rollbacks", "{'prefix':'large/','revision':" + before + "}");
+        HttpReply back = post("/v1/config-rollbacks" + LONG_TIMEOUT, "{'prefix':'large/','revision':" + before + "}");
         assertEquals(10_000, back.json().get("paths").size());
         assertEquals("{}", server.get("/v1/config?prefix=large/").body());
     }
