@@ -6,6 +6,7 @@ import { badge, button, confirm, failure, heading, menu, tell, toast } from '../
 import { eventList } from './overview/events.js';
 import { loadCharts } from './overview/load.js';
 import { nodeTable } from './overview/nodes.js';
+import { voterSummary } from './overview/voters.js';
 
 const HEALTH = { healthy: 'good', degraded: 'warn', critical: 'bad' };
 
@@ -24,9 +25,9 @@ export function open({ root, params, signal, go }) {
 
   async function refresh() {
     try {
-      const [{ members, revision }, { leader }, { status }] = await Promise.all([
+      const [{ members, revision }, { leader }, { status, voters }] = await Promise.all([
         get('/v1/members', { all: true, consistency: 'stale' }, signal), get('/v1/leader', { consistency: 'stale' }, signal).catch(() => ({})), get('/v1/health', {}, signal)]);
-      fill(health, badge(status, HEALTH[status]));
+      fill(health, badge(status, HEALTH[status]), ' ', voterSummary(voters));
       fill(trouble);
       parts.hidden = false;
       nodes.show(members, revision, leader);

@@ -3,6 +3,7 @@ import { at, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, bytes, count, moment } from '../../lib/format.js';
 import { badge, confirm, menu, panel, tell, toast } from '../../lib/parts.js';
+import { demote, promote, replace } from './voters.js';
 
 const STATES = { ready: 'good', suspected: 'bad', away: 'bad', leaving: 'warn' };
 const COLUMNS = [['Node'], ['State'], ['Version'], ['Revision', 'number'], ['Behind', 'number'], ['Data', 'number'], ['Disk'], ['Joined'], ['']];
@@ -10,6 +11,7 @@ const COLUMNS = [['Node'], ['State'], ['Version'], ['Revision', 'number'], ['Beh
 /** @param changed runs after something was done with a node. @returns { node, show(members, revision, leader), showLoad(id, load) } */
 export function nodeTable(signal, changed) {
   const rows = new Map();
+  let shown = [];
   const body = h('tbody');
   const node = panel('Nodes', h('div.scroll-x', { tabindex: '0', role: 'region', 'aria-label': 'Table of nodes' },
     h('table', h('thead', h('tr', COLUMNS.map(([name, kind]) => h('th', { scope: 'col', class: kind }, name || h('span.hidden', 'What can be done'))))), body)));
@@ -19,6 +21,9 @@ export function nodeTable(signal, changed) {
       const cells = COLUMNS.map(([name, kind]) => h('td', { class: kind, 'data-name': name || null }));
       fill(cells.at(-1), menu('', [
         ['Scrub', () => scrub(id, cells[1], signal), { icon: 'search' }],
+        ['Promote to voter…', () => promote(id).then(changed)],
+        ['Demote from voter…', () => demote(id).then(changed)],
+        ['Replace this voter…', () => replace(id, shown).then(changed)],
         ['Drain…', () => drain(id).then(changed), { icon: 'moon', kind: 'danger' }],
         ['Remove from the cluster…', () => remove(id).then(changed), { icon: 'trash', kind: 'danger' }],
       ], { label: `What to do with ${id}`, kind: 'quiet' }));
@@ -30,11 +35,13 @@ export function nodeTable(signal, changed) {
   return {
     node,
     show(members, revision, leader) {
+      shown = members;
       [...rows.keys()].filter((id) => !members.some((member) => member.id === id)).forEach((id) => { rows.get(id).row.remove(); rows.delete(id); });
       for (const member of members) {
         const { cells, row } = rowOf(member.id);
         const applied = member.applied_revision;
-        fill(cells[0], h('strong', { title: member.url }, member.id), member.id === leader && [' ', badge('leader', 'accent')]);
+        fill(cells[0], h('strong', { title: member.url }, member.id), member.voter && [' ', badge('voter')],
+          member.id === leader && [' ', badge('leader', 'accent')]);
         if (!cells[1].dataset.busy) fill(cells[1], badge(member.state, STATES[member.state]));
         fill(cells[2], member.version ?? '–');
         fill(cells[3], applied ?? '–');

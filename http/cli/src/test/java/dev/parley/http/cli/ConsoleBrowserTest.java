@@ -34,8 +34,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -43,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and programs are at another.
  */
 @Tag("extended")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsoleBrowserTest {
     private static final int ORDERS = 100_000;
     private static final int ORDERS_PER_LOAD = 20_000;
@@ -493,6 +497,40 @@ final class ConsoleBrowserTest {
         assertThat(page.getByText("History goes on from the root")).isVisible();
         assertThat(page.getByText("gave proof/a another value than the node says"))
                 .isVisible();
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE) // last, because the elections that it causes would disturb the other tests
+    @DisplayName("voters are counted, demoted, replaced and promoted on the overview")
+    void theVotersAreChanged() {
+        visit("");
+        assertThat(page.getByText("3 of 3 voters up, tolerates 1 failure")).isVisible();
+
+        changeVoter("n3", "Demote");
+        assertThat(page.getByText("2 of 2 voters up, tolerates 0 failures")).isVisible();
+        assertThat(nameCell("n3")).not().containsText("voter");
+
+        changeVoter("n2", "Replace");
+        assertThat(nameCell("n3")).containsText("voter");
+        assertThat(nameCell("n2")).not().containsText("voter");
+
+        changeVoter("n2", "Promote");
+        assertThat(page.getByText("3 of 3 voters up, tolerates 1 failure")).isVisible();
+        assertReadable(page);
+    }
+
+    private Locator nameCell(String node) {
+        return page.getByRole(AriaRole.ROW)
+                .filter(new Locator.FilterOptions().setHas(button("What to do with " + node)))
+                .getByRole(AriaRole.CELL)
+                .first();
+    }
+
+    private void changeVoter(String node, String action) {
+        button("What to do with " + node).click();
+        choose(action);
+        button(action).click();
+        assertThat(dialog()).hasCount(0);
     }
 
     @Test

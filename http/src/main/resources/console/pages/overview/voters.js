@@ -1,0 +1,52 @@
+// How many nodes vote, and the dialogs that change the voters.
+import { at, write } from '../../lib/api.js';
+import { h } from '../../lib/dom.js';
+import { count } from '../../lib/format.js';
+import { ask, badge, confirm, field, toast } from '../../lib/parts.js';
+
+/** A new voter first has to catch up, which can take longer than the default timeout. */
+const change = (id, action, params = {}) => write('POST', `${at('/v1/members', id)}:${action}`, { params: { ...params, timeout: '60s' } });
+
+/** @param voters the field of `/v1/health`, which a cluster with an external ZooKeeper does not have */
+export function voterSummary(voters) {
+  if (!voters) return null;
+  const { total, live, failures_tolerated: tolerated } = voters;
+  return badge(`${live} of ${count(total, 'voter')} up, tolerates ${count(tolerated, 'failure')}`, live < total ? 'warn' : '');
+}
+
+export async function promote(id) {
+  const done = await ask({
+    title: `Promote ${id}?`,
+    body: h('p', `${id} catches up with the leader and then votes. Keep three or five voters.`),
+    action: 'Promote',
+    act: () => change(id, 'promote'),
+  });
+  if (done) toast(`${id} is a voter`);
+}
+
+export async function demote(id) {
+  const done = await confirm({
+    title: `Demote ${id}?`,
+    text: `${id} loses its vote and continues to serve. The cluster may tolerate fewer failures afterwards.`,
+    action: 'Demote',
+    act: () => change(id, 'demote'),
+  });
+  if (done) toast(`${id} no longer votes`);
+}
+
+/** @param members all members of the cluster; those without a vote are offered as successors */
+export async function replace(id, members) {
+  const candidates = members.filter((member) => member.voter === false && member.id !== id);
+  if (candidates.length === 0) {
+    toast('Every node is a voter already. Start another node with --join first.', 'bad');
+    return;
+  }
+  const successor = h('select', candidates.map((member) => h('option', { value: member.id }, member.id)));
+  const done = await ask({
+    title: `Replace the voter ${id}?`,
+    body: [h('p', `The vote of ${id} moves to another node in one step. ${id} may be down.`), field('New voter', successor)],
+    action: 'Replace',
+    act: () => change(id, 'replace', { by: successor.value }),
+  });
+  if (done) toast(`${successor.value} votes in place of ${id}`);
+}
