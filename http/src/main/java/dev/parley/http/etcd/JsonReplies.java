@@ -7,7 +7,7 @@ import dev.parley.http.message.JsonWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Builds the HTTP responses of the JSON gateway that depend on what the calls return. */
+/** Converts the replies of etcd calls to HTTP responses of the JSON gateway. */
 final class JsonReplies {
     private JsonReplies() {}
 

@@ -117,7 +117,7 @@ final class ZooKeeperDirectory {
         }
     }
 
-    /** The first leader of this empty directory gets a higher epoch. */
+    /** Prepares an empty directory so that the first ZooKeeper leader elected from it gets an epoch above the given one. */
     void startAfterEpoch(long epoch) {
         try {
             DurableDirectories.create(data);

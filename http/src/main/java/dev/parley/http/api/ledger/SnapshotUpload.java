@@ -31,7 +31,7 @@ import java.util.function.LongSupplier;
 record SnapshotUpload(LedgerSnapshot.Source source, Bytes fingerprint, Closeable storage) implements Closeable {
     private static final int IN_MEMORY_BYTES_MAX = 32 << 20;
 
-    /** Uploads leave the store this much disk space, and as much again as they take themselves, for the loaded entries. */
+    /** Disk space that an upload must leave free, in addition to its own size, which the loaded entries will take. */
     private static final long DISK_RESERVE_BYTES = 256L << 20;
 
     private static final int BUFFER_BYTES = 256 << 10;
