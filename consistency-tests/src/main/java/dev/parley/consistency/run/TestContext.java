@@ -6,6 +6,7 @@ import dev.parley.consistency.checker.StatsChecker;
 import dev.parley.consistency.checker.Verdict;
 import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.client.NodeClient;
+import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Machine;
@@ -24,6 +25,7 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The cluster of a run with its clients, and what steps can do there. Used by one thread, apart from {@link #recorder}. */
 public final class TestContext implements AutoCloseable {
@@ -132,7 +134,24 @@ public final class TestContext implements AutoCloseable {
     }
 
     public void awaitReady(Machine machine) {
-        await(() -> isReady(machine), READY_WITHIN, machine.name() + " was not ready");
+        if (!Polling.await(() -> isReady(machine), READY_WITHIN)) {
+            throw new ClusterException(machine.name() + " was not ready within " + READY_WITHIN.toSeconds() + " s; "
+                    + cluster.machines().stream().map(this::readiness).collect(Collectors.joining("; ")));
+        }
+    }
+
+    /** Covers every node in a report, because one node is often waiting for another. */
+    private String readiness(Machine machine) {
+        if (machine.state() == Machine.State.DOWN) {
+            return machine.name() + " is down";
+        }
+        Reply reply = MachineProbe.ask(machine, "GET", "/readyz");
+        if (reply.status() == 0) {
+            return machine.name() + " does not answer";
+        }
+        return reply.status() == 200
+                ? machine.name() + " is ready"
+                : machine.name() + " answers " + reply.json().text();
     }
 
     /** @throws ClusterException that begins with the complaint, when the condition does not become true in time */

@@ -30,8 +30,9 @@ class SoakContainersTest {
     @MethodSource("soaks")
     void everythingAcknowledgedIsThereOnceAfter(Soak soak) throws InterruptedException {
         List<String> told = new ArrayList<>();
-        Soak.Result result = soak.run(NO_BUILD, directory.resolve(soak.name()), 1, SoakCase.RATE, 1, told::add);
-        assertEquals(Validity.VALID, result.answer(), () -> result.remark() + " " + told);
+        Path report = directory.resolve(soak.name());
+        Soak.Result result = soak.run(NO_BUILD, report, 1, SoakCase.RATE, 1, told::add);
+        assertEquals(Validity.VALID, result.answer(), () -> result.remark() + " " + told + SoakCase.endOfLogs(report));
         assertEquals(1, result.shown());
     }
 }
