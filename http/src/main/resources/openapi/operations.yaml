@@ -178,7 +178,7 @@ processes:
   GET /v1/singletons/<name>:
     {id: getSingleton, does: Show a process with one instance, ask: /v1/singletons/beat, query: [read], answer headers: [ETag], 200: Process}
   GET /v1/processes/<name>/logs:
-    {id: followProcessLogs, does: Stream the output of a process, ask: /v1/processes/beat/logs, query: [lines, node, read]}
+    {id: followProcessLogs, does: Stream the output of a process, ask: /v1/processes/beat/logs, query: [lines, follow, node, read]}
   POST /v1/processes/<name>:stop:
     {id: stopProcess, does: Stop a process, ask: "/v1/processes/beat:stop", query: [timeout], 202: AtRevision}
   POST /v1/processes/<name>:restart:

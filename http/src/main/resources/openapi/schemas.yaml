@@ -43,6 +43,7 @@ parameters:
   dry_run: [boolean, "Check the change without making it; this needs only read permission"]
   fail_if_exists: [boolean, "Refuse the request if the ledger exists"]
   filter: [text, "Deliver only put or only delete events"]
+  follow: [boolean, "With false, end the stream after the recent lines, with the event end"]
   force: [boolean, "Attach the schema even if existing values violate it"]
   from: [text, "The revision or sequence number to start from"]
   initial: [boolean, "Send the current state first"]

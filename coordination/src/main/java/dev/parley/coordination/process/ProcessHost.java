@@ -91,6 +91,9 @@ public interface ProcessHost extends AutoCloseable {
     @FunctionalInterface
     interface LogListener {
         void line(LogLine line);
+
+        /** Called once, after the recent lines and before any newer line. */
+        default void caughtUp() {}
     }
 
     /**

@@ -176,6 +176,7 @@ final class Outputs implements AutoCloseable {
                 lines.stream().filter(line -> line.number() < follow.next()).count();
         int tooOld = (int) Math.max(0, before - follow.newest());
         tell(voice.name, follow.listener(), lines.subList(tooOld, lines.size()));
+        follow.listener().caughtUp();
     }
 
     /** A listener that fails is told nothing more. */

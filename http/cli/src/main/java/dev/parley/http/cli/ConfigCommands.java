@@ -10,6 +10,7 @@ import dev.parley.http.cli.config.ConfigExplainCommand;
 import dev.parley.http.cli.config.ConfigGetCommand;
 import dev.parley.http.cli.config.ConfigSealCommand;
 import dev.parley.http.cli.config.ConfigSetCommand;
+import dev.parley.http.cli.config.SchemaCommands;
 import dev.parley.http.cli.config.SeenBy;
 import dev.parley.http.cli.console.FreeText;
 import dev.parley.http.cli.console.Terminal;
@@ -45,7 +46,8 @@ final class ConfigCommands {
                 .addSubcommand("rollback", new Rollback(terminal))
                 .addSubcommand("acks", new ConfigAckCommands.List(terminal))
                 .addSubcommand("ack", new ConfigAckCommands.Report(terminal))
-                .addSubcommand("rollout", RolloutCommands.rollout(terminal));
+                .addSubcommand("rollout", RolloutCommands.rollout(terminal))
+                .addSubcommand("schema", SchemaCommands.line(terminal));
     }
 
     /** Which field names it: {@code db/port} is one entry and not {@code db/portal}, {@code db/} all below. */

@@ -1,24 +1,22 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.HostName;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.node.config.Units;
+import dev.parley.http.cli.lease.HeldLease;
+import dev.parley.http.cli.lock.LockAcquisition;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,28 +28,17 @@ import picocli.CommandLine.Parameters;
                         + " In its environment, PARLEY_FENCE is what a write sends as Parley-Fence, so that the store refuses it"
                         + " when the lock is lost.")
 final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerator {
-    /** The longest that a node lets a request wait for a lock. */
-    private static final Duration ROUND = Duration.ofMinutes(5);
-
-    private static final Duration FOREVER = Duration.ofDays(36_500);
-
-    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(20);
-
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(2);
 
-    @Option(
-            names = "--ttl",
-            converter = OneLine.class,
-            paramLabel = "<duration>",
-            description = "How long others wait when this machine fails, 10s to 24h. Default: 30s")
-    String ttl = "30s";
+    @Mixin
+    LockAcquisition acquisition = new LockAcquisition();
 
     @Option(
-            names = "--wait",
-            converter = OneLine.class,
-            paramLabel = "<duration>",
-            description = "Gives up after this long, with exit code 1. Without it: waits until the lock is free.")
-    String wait = "";
+            names = "--limit",
+            paramLabel = "<count>",
+            description = "Uses a semaphore instead of a lock, so that this many programs can run at once.")
+    @Nullable
+    Long limit;
 
     @Parameters(index = "0", converter = OneLine.class, paramLabel = "<lock>")
     String name = "";
@@ -69,9 +56,6 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
         super(terminal);
     }
 
-    /** A lock that is held. @param fence as a Parley-Fence header has it */
-    private record Held(String lease, String fence) {}
-
     @Override
     public int getExitCode() {
         return exitCode;
@@ -79,80 +63,28 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
 
     @Override
     public void run() {
-        Duration life = duration("--ttl", ttl);
-        if (life.toSeconds() < 10 || life.toHours() > 24) {
-            throw new CommandFailure(ExitCode.USAGE, "--ttl must be from 10s to 24h, was " + ttl);
-        }
-        Held held = acquire();
+        JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, "");
+        var lease = new HeldLease(endpoint, terminal, grant.path("lease").asText(), acquisition.ttl());
+        String fence = (limit == null ? "" : "semaphore/") + name + ":"
+                + grant.path("token").asText();
         var released = new CountDownLatch(1);
         try {
-            exitCode = runProgram(held, life, released);
+            exitCode = runProgram(lease, fence, released);
         } finally {
-            release(held);
+            lease.revoke();
             released.countDown();
         }
     }
 
-    private void release(Held held) {
-        try {
-            delete("/v1/leases/" + held.lease());
-        } catch (CommandFailure failure) {
-            if (failure.status() != 404) {
-                terminal.err().println("parley: others may wait for up to " + ttl + " longer: " + failure.getMessage());
-            }
-        }
-    }
-
-    private Held acquire() {
-        Duration patience = wait.isEmpty() ? FOREVER : duration("--wait", wait);
-        long began = System.nanoTime();
-        while (true) {
-            Duration left = patience.minusNanos(System.nanoTime() - began);
-            Duration round = left.isNegative() ? Duration.ZERO : left.compareTo(ROUND) < 0 ? left : ROUND;
-            try {
-                return acquire(round);
-            } catch (CommandFailure refused) {
-                boolean othersHoldIt = refused.status() == 409;
-                if (!othersHoldIt || left.compareTo(ROUND) <= 0) {
-                    throw othersHoldIt ? refused.withMessage("others hold the lock " + name) : refused;
-                }
-            }
-        }
-    }
-
-    private Held acquire(Duration round) {
-        ObjectNode wanted = Endpoint.JSON
-                .createObjectNode()
-                .put("owner", owner())
-                .put("ttl", ttl)
-                .put("wait", round.toMillis() + "ms");
-        JsonNode grant = endpoint.ask(
-                        terminal,
-                        "POST",
-                        "/v1/locks/" + Endpoint.encodeName(name),
-                        wanted.toString().getBytes(StandardCharsets.UTF_8),
-                        JSON,
-                        round.plus(ANSWERS_WITHIN))
-                .json();
-        return new Held(
-                grant.path("lease").asText(), name + ":" + grant.path("token").asText());
-    }
-
-    /** For people who look who holds a lock. */
-    private static String owner() {
-        return HostName.read().orElse("parley") + "/" + ProcessHandle.current().pid();
-    }
-
     /** @param released counted down when nothing is left to be done after the program */
-    private int runProgram(Held held, Duration life, CountDownLatch released) {
-        long until = renewed(held, life, System.nanoTime());
-        Process running = start(held);
+    private int runProgram(HeldLease lease, String fence, CountDownLatch released) {
+        lease.renewGrant(fence);
+        Process running = start(fence);
         // A signal to this process ends the program first, and the lock after it.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> endBefore(running, released), "stop"));
         try {
-            while (!running.waitFor(life.toNanos() / 6, TimeUnit.NANOSECONDS)) {
-                until = renewed(held, life, until);
-                if (System.nanoTime() - until >= 0) {
+            while (!running.waitFor(lease.renewalInterval().toNanos(), TimeUnit.NANOSECONDS)) {
+                if (!lease.renewGrant(fence)) {
                     throw new CommandFailure(
                             ExitCode.FAILED, "the lock " + name + " was lost, and the program was ended");
                 }
@@ -166,25 +98,9 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
         }
     }
 
-    /**
-     * Renews the lease.
-     *
-     * @return until when the program may run, by System.nanoTime(): a quarter of the lease is left then to end it in
-     */
-    private long renewed(Held held, Duration life, long until) {
-        long sent = System.nanoTime();
-        String path = "/v1/leases/" + held.lease() + ":keepalive";
-        try {
-            endpoint.ask(terminal, "POST", path, new byte[0], Map.of(), life.dividedBy(8));
-            return sent + life.toNanos() * 3 / 4;
-        } catch (CommandFailure failure) {
-            return failure.status() == 404 ? sent : until;
-        }
-    }
-
-    private Process start(Held held) {
+    private Process start(String fence) {
         var builder = new ProcessBuilder(program).inheritIO();
-        builder.environment().put("PARLEY_FENCE", held.fence());
+        builder.environment().put("PARLEY_FENCE", fence);
         try {
             return builder.start();
         } catch (IOException missing) {
@@ -211,11 +127,5 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
             running.destroyForcibly();
             Thread.currentThread().interrupt();
         }
-    }
-
-    private static Duration duration(String flag, String text) {
-        return Units.duration(text)
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.USAGE, flag + " must be a whole number and a unit, such as 30s, was " + text));
     }
 }

@@ -6,13 +6,25 @@ import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.CommandGroup;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.keys.CompactCommand;
+import dev.parley.http.cli.keys.KeyExportCommand;
+import dev.parley.http.cli.keys.KeyHistoryCommand;
+import dev.parley.http.cli.keys.KeyLoadCommand;
+import dev.parley.http.cli.keys.KeyRestoreCommand;
+import dev.parley.http.cli.keys.KeyValueLines;
+import dev.parley.http.cli.keys.TxnCommand;
+import dev.parley.http.cli.lease.HeldLease;
+import dev.parley.http.cli.output.ColumnListing;
 import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.request.PagedListing;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,11 +34,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code parley kv}: single keys, for people and scripts. */
+/** {@code parley kv}: keys, for people and scripts. */
 final class KvCommands {
     private KvCommands() {}
 
@@ -36,7 +47,13 @@ final class KvCommands {
                 .addSubcommand("put", new Put(terminal))
                 .addSubcommand("del", new Delete(terminal))
                 .addSubcommand("ls", new ListKeys(terminal))
-                .addSubcommand("watch", new Watch(terminal));
+                .addSubcommand("watch", new Watch(terminal))
+                .addSubcommand("history", new KeyHistoryCommand(terminal))
+                .addSubcommand("txn", new TxnCommand(terminal))
+                .addSubcommand("export", new KeyExportCommand(terminal))
+                .addSubcommand("load", new KeyLoadCommand(terminal))
+                .addSubcommand("restore", new KeyRestoreCommand(terminal))
+                .addSubcommand("compact", new CompactCommand(terminal));
     }
 
     private static String path(String key) {
@@ -44,18 +61,19 @@ final class KvCommands {
     }
 
     @Command(name = "kv", description = "Reads and writes keys.", synopsisSubcommandLabel = "COMMAND")
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(spec.commandLine(), "a command is missing: get, put, del, ls or watch");
-        }
-    }
+    static final class Group extends CommandGroup {}
 
     @Command(name = "get", description = "Prints the value of a key, byte for byte. Exit 1 when there is none.")
     static final class Get extends AskingCommand {
+        @Option(
+                names = "--prefix",
+                description =
+                        "Prints every key with this prefix, each followed by its value on the next line. Exits with 0 even if there is none.")
+        boolean prefix;
+
+        @Option(names = "--values-only", description = "With --prefix, prints only the values.")
+        boolean valuesOnly;
+
         @Option(names = "--stale", description = "What this one node has, without asking the others.")
         boolean stale;
 
@@ -72,12 +90,30 @@ final class KvCommands {
         @Override
         public void run() {
             String query = (stale ? "&consistency=stale" : "") + (revision > 0 ? "&revision=" + revision : "");
+            if (prefix) {
+                printPrefix(query);
+                return;
+            }
             var answer = get(path(key) + query.replaceFirst("&", "?"));
             if (form.isJson() || form.isTable()) {
                 print(item(answer), "");
                 return;
             }
             terminal.printBytes(answer.body());
+        }
+
+        private void printPrefix(String query) {
+            Listing table = ColumnListing.of("key", "mod_revision", "version", "value");
+            String range = key.isEmpty() ? "" : "&prefix=" + Endpoint.encode(key);
+            PagedListing.read(this, "/v1/kv?limit=1000" + range + query, items -> {
+                if (form.isJson() || form.isTable()) {
+                    print(items, table);
+                } else if (valuesOnly) {
+                    items.forEach(item -> KeyValueLines.printValue(terminal, item));
+                } else {
+                    items.forEach(item -> KeyValueLines.print(terminal, item));
+                }
+            });
         }
 
         private ObjectNode item(NodeAnswer answer) {
@@ -121,6 +157,19 @@ final class KvCommands {
                 description = "The key goes by itself after this long.")
         String ttl = "";
 
+        @Option(
+                names = "--keep-alive",
+                description =
+                        "With --ttl, keeps the key until you stop the command, and then deletes it. Use this to register a service.")
+        boolean keepAlive;
+
+        @Option(
+                names = "--lease",
+                converter = OneLine.class,
+                paramLabel = "<id>",
+                description = "Attaches the key to a lease, so that it is deleted when the lease ends.")
+        String lease = "";
+
         @Mixin
         IfRevision ifRevision = new IfRevision();
 
@@ -142,9 +191,26 @@ final class KvCommands {
             Map<String, String> headers = new HashMap<>();
             headers.put("Content-Type", contentType.isEmpty() ? "application/octet-stream" : contentType);
             ifRevision.addTo(headers);
-            String query = ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl);
+            if (!ttl.isEmpty() && !lease.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease exclude each other");
+            }
+            if (keepAlive && ttl.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "--keep-alive needs --ttl");
+            }
+            Duration life = keepAlive ? HeldLease.duration("--ttl", ttl) : Duration.ZERO;
+            String query = (ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl))
+                    + (lease.isEmpty() ? "" : "?lease=" + Endpoint.encode(lease));
             var answer = ask("PUT", path(key) + query, content(spec, 1, value), headers);
-            print(answer, revision(answer));
+            if (!keepAlive) {
+                print(answer, revision(answer));
+                return;
+            }
+            var held = new HeldLease(
+                    endpoint, terminal, answer.json().path("lease").asText(), life);
+            held.revokeAfter(() -> {
+                print(answer, revision(answer));
+                held.keepAlive();
+            });
         }
 
         private static String revision(NodeAnswer answer) {

@@ -3,15 +3,14 @@ package dev.parley.http.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.cluster.DrainCommand;
+import dev.parley.http.cli.console.CommandGroup;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley members}: the registered nodes. */
 final class MembersCommands {
@@ -26,23 +25,15 @@ final class MembersCommands {
                 .addSubcommand("promote", new Promote(terminal))
                 .addSubcommand("demote", new Demote(terminal))
                 .addSubcommand("replace", new Replace(terminal))
+                .addSubcommand("drain", new DrainCommand(terminal))
                 .addSubcommand("remove", new Remove(terminal));
     }
 
     @Command(
             name = "members",
-            description = "Lists and removes registered nodes, and changes which of them vote.",
+            description = "Lists, drains and removes registered nodes, and changes which of them vote.",
             synopsisSubcommandLabel = "COMMAND")
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(
-                    spec.commandLine(), "a command is missing: list, promote, demote, replace or remove");
-        }
-    }
+    static final class Group extends CommandGroup {}
 
     @Command(name = "list", aliases = "ls", description = "Prints the registered nodes.")
     static final class ListMembers extends AskingCommand {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.cluster.ProcessLogsCommand;
+import dev.parley.http.cli.console.CommandGroup;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
@@ -28,6 +30,7 @@ final class ProcessCommands {
         return new CommandLine(new Group())
                 .addSubcommand("ls", new ListProcesses(terminal))
                 .addSubcommand("get", new Get(terminal))
+                .addSubcommand("logs", new ProcessLogsCommand(terminal))
                 .addSubcommand("start", new Start(terminal))
                 .addSubcommand("stop", steering(terminal, "stop", "Stops a process; it stays registered."))
                 .addSubcommand("restart", steering(terminal, "restart", "Stops a process and starts it anew."))
@@ -39,16 +42,7 @@ final class ProcessCommands {
             name = "process",
             description = "Starts, shows, moves and stops processes.",
             synopsisSubcommandLabel = "COMMAND")
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(
-                    spec.commandLine(), "a command is missing: ls, get, start, stop, restart, migrate or rm");
-        }
-    }
+    static final class Group extends CommandGroup {}
 
     private static String line(JsonNode process) {
         return String.format(

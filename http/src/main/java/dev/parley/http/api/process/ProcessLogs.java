@@ -4,6 +4,7 @@ import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.process.LineBuffer;
 import dev.parley.coordination.process.ProcessHost;
 import dev.parley.coordination.process.ProcessHost.LogLine;
+import dev.parley.coordination.process.ProcessHost.LogListener;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.answer.ProcessAnswers;
 import dev.parley.http.api.cluster.InternalAnswers;
@@ -36,6 +37,8 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -85,10 +88,11 @@ public final class ProcessLogs implements Resource {
 
     private Answer logs(ApiRequest request, String rest) {
         String name = ResourceNames.ofPath(rest);
-        Params params = request.params(List.of("lines", "node", "consistency", "min_revision", "timeout"));
+        Params params = request.params(List.of("lines", "follow", "node", "consistency", "min_revision", "timeout"));
         int lines = params.number("lines", 0, LINES_MAX)
                 .orElse((long) LINES_DEFAULT)
                 .intValue();
+        boolean follow = params.text("follow").isEmpty() || params.flag("follow");
         Optional<String> wanted = params.text("node");
         wanted.ifPresent(text -> ResourceNames.requireName("node", text));
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
@@ -101,8 +105,8 @@ public final class ProcessLogs implements Resource {
                     .orElse(node));
             Optional<ProcessHost> host = desk.host();
             if (owner.equals(node) && host.isPresent()) {
-                return read.mark(EventWriter.answer(
-                        new Local(host.get(), name, lines, request.heap().account())));
+                return read.mark(EventWriter.answer(new Local(
+                        host.get(), name, lines, follow, request.heap().account())));
             }
             Optional<String> url =
                     Members.find(read.view(), owner).map(Members.Member::url).filter(found -> !owner.equals(node));
@@ -110,33 +114,53 @@ public final class ProcessLogs implements Resource {
                 throw read.mark(Problem.of(ProblemType.NO_SUCH_MEMBER, "Node " + owner + " has no output of it."));
             }
             return read.mark(EventWriter.answer(new Remote(
-                    peers.url(url.get()) + "/v1/processes/" + name + "/logs?lines=" + lines + "&node=" + owner,
+                    peers.url(url.get()) + "/v1/processes/" + name + "/logs?lines=" + lines + "&node=" + owner
+                            + (follow ? "" : "&follow=false"),
                     RequestIds.trace(request))));
         }
     }
 
     /** What runs here. A reader that is too slow misses lines, of which a remark tells it, and gets the newest. */
-    private final class Local implements Answer.Stream {
+    private final class Local implements Answer.Stream, LogListener {
         private final ProcessHost host;
         private final String name;
         private final int lines;
+        private final boolean follow;
         private final LineBuffer unread;
+        private final CountDownLatch caughtUp = new CountDownLatch(1);
 
-        Local(ProcessHost host, String name, int lines, MemoryAccount memory) {
+        Local(ProcessHost host, String name, int lines, boolean follow, MemoryAccount memory) {
             this.unread = new LineBuffer(UNREAD_LINES_MAX, UNREAD_CHARS_MAX, memory);
             this.host = host;
             this.name = name;
             this.lines = lines;
+            this.follow = follow;
+        }
+
+        @Override
+        public void line(LogLine line) {
+            unread.add(line);
+        }
+
+        @Override
+        public void caughtUp() {
+            caughtUp.countDown();
         }
 
         @Override
         @SuppressWarnings("try") // following ends with the block, that is all it is for
         public void writeTo(OutputStream out) throws IOException {
             EventWriter writer = new EventWriter(out, nanos);
-            try (AutoCloseable following = host.follow(name, lines, unread::add)) {
+            try (AutoCloseable following = host.follow(name, lines, this)) {
                 while (!stopping.getAsBoolean()) {
-                    for (LogLine line : unread.take(EventWriter.SLICE)) {
+                    boolean isLast = !follow && caughtUp.await(EventWriter.SLICE.toNanos(), TimeUnit.NANOSECONDS);
+                    for (LogLine line : follow ? unread.take(EventWriter.SLICE) : unread.take()) {
                         write(writer, line);
+                    }
+                    if (isLast) {
+                        writer.event("end", "", json -> json.object().end());
+                        writer.flush();
+                        return;
                     }
                     writer.flushOrKeepAlive();
                 }

@@ -228,7 +228,7 @@ public final class Endpoint {
         }
     }
 
-    private static CommandFailure refused(NodeRequest.Refusal refusal) {
+    public static CommandFailure refused(NodeRequest.Refusal refusal) {
         int status = refusal.status();
         int exitCode = status == 503 || status == 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
         if (!(readJson(refusal.body()) instanceof ObjectNode problem)) {

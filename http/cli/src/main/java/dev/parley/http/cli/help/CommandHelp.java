@@ -25,8 +25,8 @@ public final class CommandHelp {
 
     private static final List<Group> GROUPS = List.of(
             new Group("Run nodes", "dev", "cluster", "node"),
-            new Group("Use the store", "kv", "config", "run", "lock", "process"),
-            new Group("See how it is", "status", "doctor", "members", "verify", "prove", "bench"),
+            new Group("Use the store", "kv", "config", "run", "lease", "lock", "locks", "election", "process"),
+            new Group("See how it is", "status", "doctor", "events", "members", "verify", "prove", "bench"),
             new Group(
                     "Decide who may do what",
                     "access",

@@ -1,0 +1,116 @@
+package dev.parley.http.cli.config;
+
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandGroup;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.Listing;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley config schema}: the JSON Schemas against which changes of the configuration are validated. */
+@Command(
+        name = "schema",
+        description = "Manages the JSON Schemas that validate the configuration.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class SchemaCommands extends CommandGroup {
+    private SchemaCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new SchemaCommands())
+                .addSubcommand(new Attach(terminal))
+                .addSubcommand(new Get(terminal))
+                .addSubcommand(new ListSchemas(terminal))
+                .addSubcommand(new Delete(terminal));
+    }
+
+    private static String path(String prefix) {
+        return "/v1/config-schemas/" + Endpoint.encode(prefix);
+    }
+
+    @Command(
+            name = "set",
+            aliases = "put",
+            description = "Attaches a JSON Schema to all paths that begin with a prefix, and prints the revision.")
+    static final class Attach extends AskingCommand {
+        @Option(names = "--force", description = "Attaches the schema even if existing values violate it.")
+        boolean force;
+
+        @Parameters(index = "0", paramLabel = "<prefix>")
+        String prefix = "";
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "<schema>", description = "Default: standard input.")
+        String schema = "";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        Attach(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer response =
+                    ask("PUT", path(prefix) + (force ? "?force=true" : ""), content(spec, 1, schema), JSON);
+            print(response, response.json().path("revision").asText());
+        }
+    }
+
+    @Command(
+            name = "get",
+            aliases = "show",
+            description = "Prints the schema of a prefix. Exits with 1 if there is none.")
+    static final class Get extends AskingCommand {
+        @Parameters(paramLabel = "<prefix>")
+        String prefix = "";
+
+        Get(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer schema = get(path(prefix));
+            print(schema, schema.text().strip());
+        }
+    }
+
+    @Command(name = "list", aliases = "ls", description = "Lists the prefixes that have a schema.")
+    static final class ListSchemas extends AskingCommand {
+        ListSchemas(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            print(
+                    get("/v1/config-schemas").json().path("items"),
+                    Listing.lines(schema -> schema.path("prefix").asText(), "prefix", "mod_revision"));
+        }
+    }
+
+    @Command(
+            name = "delete",
+            aliases = {"del", "rm", "remove"},
+            description = "Removes the schema of a prefix. The values are kept.")
+    static final class Delete extends AskingCommand {
+        @Parameters(paramLabel = "<prefix>")
+        String prefix = "";
+
+        Delete(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            delete(path(prefix));
+            print(Endpoint.JSON.createObjectNode().put("removed", prefix), "removed the schema of " + prefix);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.parley.http.cli.lease;
+
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandGroup;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.request.PagedListing;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley lease}: grants, renews, shows and revokes leases. */
+@Command(
+        name = "lease",
+        description = "Grants, renews and revokes leases, which make keys and locks expire.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class LeaseCommands extends CommandGroup {
+    private LeaseCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new LeaseCommands())
+                .addSubcommand(new Grant(terminal))
+                .addSubcommand(new ListLeases(terminal))
+                .addSubcommand(new Show(terminal))
+                .addSubcommand(new KeepAlive(terminal))
+                .addSubcommand(new Revoke(terminal));
+    }
+
+    @Command(name = "grant", description = "Grants a lease and prints its id.")
+    static final class Grant extends AskingCommand {
+        @Parameters(
+                converter = OneLine.class,
+                paramLabel = "<ttl>",
+                description = "The time to live, 1s to 24h. A number without a unit means seconds.")
+        String ttl = "";
+
+        Grant(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String withUnit = ttl.matches("\\d+") ? ttl + "s" : ttl;
+            NodeAnswer lease =
+                    post("/v1/leases", Endpoint.JSON.createObjectNode().put("ttl", withUnit));
+            print(lease, lease.json().path("id").asText());
+        }
+    }
+
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "Lists the leases, oldest first, with their id and time to live.")
+    static final class ListLeases extends AskingCommand {
+        ListLeases(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            Listing leases = Listing.table(
+                    lease -> lease.path("id").asText() + " " + lease.path("ttl").asText(), "id", "ttl", "remaining");
+            PagedListing.read(this, "/v1/leases?limit=1000", items -> print(items, leases));
+        }
+    }
+
+    @Command(
+            name = "show",
+            aliases = {"get", "timetolive"},
+            description = "Shows the remaining time of a lease, and the keys that are attached to it.")
+    static final class Show extends AskingCommand {
+        @Parameters(converter = OneLine.class, paramLabel = "<id>")
+        String id = "";
+
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            print(get(HeldLease.path(id)));
+        }
+    }
+
+    @Command(
+            name = "keep-alive",
+            description =
+                    "Renews a lease until you stop the command, and then leaves the lease to expire. Exits with 1 if the lease has ended.")
+    static final class KeepAlive extends AskingCommand {
+        @Option(names = "--once", description = "Renews the lease once and exits.")
+        boolean once;
+
+        @Parameters(converter = OneLine.class, paramLabel = "<id>")
+        String id = "";
+
+        KeepAlive(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer lease = ask("POST", HeldLease.path(id) + ":keepalive", new byte[0], Map.of());
+            String ttl = lease.json().path("ttl").asText();
+            print(lease, "renewed " + id + " for " + ttl);
+            if (!once) {
+                new HeldLease(endpoint, terminal, id, HeldLease.duration("the lease's ttl", ttl)).keepAlive();
+            }
+        }
+    }
+
+    @Command(name = "revoke", description = "Revokes a lease, which deletes its keys and releases its locks.")
+    static final class Revoke extends AskingCommand {
+        @Parameters(converter = OneLine.class, paramLabel = "<id>")
+        String id = "";
+
+        Revoke(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            delete(HeldLease.path(id));
+            print(Endpoint.JSON.createObjectNode().put("revoked", id), "revoked " + id);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package dev.parley.http.cli.lock;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.CommandGroup;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.keys.KeyValueLines;
+import dev.parley.http.cli.output.ColumnListing;
+import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.request.PagedListing;
+import dev.parley.http.cli.request.ServerSentEvents;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley election}: elects a leader among the instances of an application. */
+@Command(
+        name = "election",
+        description = "Campaigns in leader elections, and shows their leaders.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class ElectionCommands extends CommandGroup {
+    private ElectionCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new ElectionCommands())
+                .addSubcommand(new CampaignCommand(terminal))
+                .addSubcommand(new LeaderValue(terminal))
+                .addSubcommand(new Show(terminal))
+                .addSubcommand(new Observe(terminal))
+                .addSubcommand(new ListElections(terminal))
+                .addSubcommand(new Resign(terminal));
+    }
+
+    private static String path(String name) {
+        return "/v1/elections/" + Endpoint.encodeName(name);
+    }
+
+    @Command(
+            name = "leader",
+            description = "Prints the value that the leader publishes. Exits with 1 if there is no leader.")
+    static final class LeaderValue extends AskingCommand {
+        @Parameters(converter = OneLine.class, paramLabel = "<election>")
+        String name = "";
+
+        LeaderValue(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            JsonNode leader = get(path(name)).json().path("leader");
+            if (!leader.isObject()) {
+                throw new CommandFailure(ExitCode.FAILED, "the election " + name + " has no leader");
+            }
+            if (form.isJson() || form.isTable()) {
+                print(leader, "");
+            } else {
+                KeyValueLines.printValue(terminal, leader);
+            }
+        }
+    }
+
+    @Command(
+            name = "show",
+            aliases = "get",
+            description = "Shows the leader of an election with its token and lease, and the waiting candidates.")
+    static final class Show extends AskingCommand {
+        @Parameters(converter = OneLine.class, paramLabel = "<election>")
+        String name = "";
+
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            print(get(path(name)));
+        }
+    }
+
+    @Command(
+            name = "observe",
+            aliases = "watch",
+            description =
+                    "Prints the leader's token, name and value, now and after each change. Dashes mean that there is no leader.")
+    static final class Observe extends AskingCommand {
+        @Option(names = "--count", paramLabel = "<count>", description = "Exits after this many lines.")
+        long count = Long.MAX_VALUE;
+
+        @Parameters(converter = OneLine.class, paramLabel = "<election>")
+        String name = "";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        Observe(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            requireCount(spec, "--count", count);
+            Listing leaders = ColumnListing.of("leader.token", "leader.candidate", "leader.value");
+            ServerSentEvents.read(
+                    endpoint, terminal, path(name) + "/watch", count, state -> print(List.of(state), leaders));
+        }
+    }
+
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "Lists the elections that are in use, each with its leader's token, name and value.")
+    static final class ListElections extends AskingCommand {
+        ListElections(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            Listing elections = ColumnListing.of("name", "leader.token", "leader.candidate", "leader.value");
+            PagedListing.read(this, "/v1/elections?limit=1000", items -> print(items, elections));
+        }
+    }
+
+    @Command(
+            name = "resign",
+            description = "Ends the leadership that has this token, so that the next candidate is elected.")
+    static final class Resign extends AskingCommand {
+        @Parameters(index = "0", converter = OneLine.class, paramLabel = "<election>")
+        String name = "";
+
+        @Parameters(index = "1", paramLabel = "<token>", description = "As parley election show prints it.")
+        long token;
+
+        Resign(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            delete(path(name) + "/holders/" + token);
+            print(Endpoint.JSON.createObjectNode().put("resigned", name).put("token", token), "resigned from " + name);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.parley.http.cli.lock;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.console.CommandGroup;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.ColumnListing;
+import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.request.PagedListing;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley locks}. The name is a plural because every word after {@code parley lock} is the name of a lock. */
+@Command(
+        name = "locks",
+        description =
+                "Lists, shows, acquires and releases locks and semaphores. To hold a lock while a program runs, use parley lock.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class LocksCommands extends CommandGroup {
+    private LocksCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new LocksCommands())
+                .addSubcommand(new ListLocks(terminal))
+                .addSubcommand(new Show(terminal))
+                .addSubcommand(new Acquire(terminal))
+                .addSubcommand(new Release(terminal));
+    }
+
+    /** Locks and semaphores have separate names, so a command has to be told which of them it is about. */
+    static final class LockOrSemaphore {
+        @Option(names = "--semaphore", description = "Applies the command to semaphores instead of locks.")
+        boolean isSemaphore;
+
+        String path() {
+            return isSemaphore ? "/v1/semaphores" : "/v1/locks";
+        }
+    }
+
+    /** Returns one row for each holder and each waiting client of a lock. */
+    private static List<JsonNode> rows(JsonNode lock) {
+        List<JsonNode> rows = new ArrayList<>();
+        lock.path("holders").forEach(holder -> rows.add(row(lock, "holding", holder)));
+        lock.path("waiting").forEach(waiter -> rows.add(row(lock, "waiting", waiter)));
+        return rows;
+    }
+
+    private static JsonNode row(JsonNode lock, String role, JsonNode client) {
+        ObjectNode row = client.deepCopy();
+        return row.put("name", lock.path("name").asText()).put("role", role);
+    }
+
+    private static Listing clients() {
+        return ColumnListing.of("name", "role", "token", "lease", "owner");
+    }
+
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "Lists the holders and the waiting clients of all locks that are in use.")
+    static final class ListLocks extends AskingCommand {
+        @Mixin
+        LockOrSemaphore kind = new LockOrSemaphore();
+
+        ListLocks(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            Listing clients = clients();
+            PagedListing.read(
+                    this,
+                    kind.path() + "?limit=1000",
+                    locks -> print(
+                            form.isJson()
+                                    ? locks
+                                    : locks.valueStream()
+                                            .flatMap(lock -> rows(lock).stream())
+                                            .toList(),
+                            clients));
+        }
+    }
+
+    @Command(
+            name = "show",
+            aliases = "get",
+            description = "Shows who holds a lock, with which token and lease, and who waits for it.")
+    static final class Show extends AskingCommand {
+        @Mixin
+        LockOrSemaphore kind = new LockOrSemaphore();
+
+        @Parameters(converter = OneLine.class, paramLabel = "<name>")
+        String name = "";
+
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            JsonNode lock = get(kind.path() + "/" + Endpoint.encodeName(name)).json();
+            print(form.isJson() ? List.of(lock) : rows(lock), clients());
+        }
+    }
+
+    @Command(
+            name = "acquire",
+            description =
+                    "Acquires a lock, prints its fencing token and exits. The lock is held until it is released or its lease ends; this command does not renew the lease.")
+    static final class Acquire extends AskingCommand {
+        @Mixin
+        LockAcquisition acquisition = new LockAcquisition();
+
+        @Option(
+                names = "--lease",
+                converter = OneLine.class,
+                paramLabel = "<id>",
+                description = "Holds the lock under this lease instead of a new one.")
+        String lease = "";
+
+        @Option(
+                names = "--limit",
+                paramLabel = "<count>",
+                description = "Acquires one permit of a semaphore that has this many.")
+        @Nullable
+        Long limit;
+
+        @Parameters(converter = OneLine.class, paramLabel = "<name>")
+        String name = "";
+
+        Acquire(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, lease);
+            print(grant, grant.path("token").asText());
+        }
+    }
+
+    @Command(
+            name = "release",
+            description = "Releases the lock of the holder that has this token, even if the holder is still running.")
+    static final class Release extends AskingCommand {
+        @Mixin
+        LockOrSemaphore kind = new LockOrSemaphore();
+
+        @Parameters(index = "0", converter = OneLine.class, paramLabel = "<name>")
+        String name = "";
+
+        @Parameters(index = "1", paramLabel = "<token>", description = "As parley locks show prints it.")
+        long token;
+
+        Release(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            delete(kind.path() + "/" + Endpoint.encodeName(name) + "/holders/" + token);
+            print(Endpoint.JSON.createObjectNode().put("released", name).put("token", token), "released " + name);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The subcommands of {@code parley locks} and {@code parley election}. An election is a lock whose holder publishes a value. */
+@NullMarked
+package dev.parley.http.cli.lock;
+
+import org.jspecify.annotations.NullMarked;
