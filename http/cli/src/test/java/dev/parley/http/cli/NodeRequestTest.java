@@ -1,8 +1,14 @@
 package dev.parley.http.cli;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandFailure;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import dev.parley.http.cli.output.WaitNotice;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeRequest;
@@ -68,6 +74,10 @@ final class NodeRequestTest {
     }
 
     private int run(String endpoints, String... arguments) {
+        return run(StreamKind.OTHER, endpoints, arguments);
+    }
+
+    private int run(StreamKind errKind, String endpoints, String... arguments) {
         out.reset();
         err.reset();
         asked.clear();
@@ -76,6 +86,7 @@ final class NodeRequestTest {
                 StreamKind.OTHER,
                 new StandardOutput(out, StreamKind.OTHER),
                 err,
+                errKind,
                 Map.of(Endpoint.VARIABLE, endpoints));
         return new CommandTree(terminal).run(arguments);
     }
@@ -115,6 +126,52 @@ final class NodeRequestTest {
             assertEquals(List.of("GET 404"), asked);
         } finally {
             missing.stop(0);
+        }
+    }
+
+    @Test
+    void aTerminalIsToldWhichResponseIsLateAndAScriptIsNot() throws Exception {
+        var script = new ByteArrayOutputStream();
+        var scriptTerminal = Terminal.of(
+                InputStream.nullInputStream(),
+                StreamKind.OTHER,
+                new StandardOutput(script, StreamKind.OTHER),
+                script,
+                StreamKind.PIPE,
+                Map.of());
+        String notice = "parley: waiting for http://" + address(right) + " to respond to GET /v1/kv/slow\n";
+        right.createContext("/v1/kv/slow", exchange -> {
+            try (exchange) {
+                Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> err.toString().endsWith(notice));
+                exchange.sendResponseHeaders(200, 1);
+                exchange.getResponseBody().write('v');
+            }
+        });
+
+        // This wait begins earlier and ends later than the one that the terminal is told about.
+        WaitNotice longerWait = WaitNotice.start(scriptTerminal, "a node");
+        int exitCode = run(StreamKind.TERMINAL, address(right), "kv", "get", "slow", "--stale");
+        longerWait.close();
+
+        assertEquals(ExitCode.OK, exitCode, err.toString());
+        assertEquals("v", out.toString());
+        assertTrue(err.toString().endsWith(notice), err.toString());
+        assertEquals("", script.toString());
+    }
+
+    @Test
+    void aTlsHandshakeThatTimesOutIsNotANodeThatIsDown() throws IOException {
+        // The kernel completes the connection, and nobody ever reads from it.
+        try (var silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
+            var node = NodeUrl.parse("https://127.0.0.1:" + silent.getLocalPort()).orElseThrow();
+            var request = new NodeRequest(List.of(node), "GET", "/", new byte[0], Map.of(), Duration.ofSeconds(1));
+
+            // On a stalled machine, the short timeout may expire before the connection is made.
+            Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                var failure = assertThrows(CommandFailure.class, () -> request.send(NodeAnswer::read, Endpoint::refused));
+                String message = String.valueOf(failure.getMessage());
+                assertTrue(message.startsWith("no TLS connection to " + node + " (the handshake timed out)"), message);
+            });
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.client;
 
+import dev.parley.http.cli.output.WaitNotice;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.console.Terminal;
@@ -60,19 +61,25 @@ public abstract class AskingCommand extends PrintingCommand {
      * @param count ends after so many
      * @param columns of the table
      */
+    @SuppressWarnings("try") // the first change ends the wait early
     public final void follow(String path, long from, long count, String... columns) {
         Listing changes = Listing.lines(JsonNode::toString, columns);
         String at = from > 0 ? "&from=" + from : "";
         long left = count;
+        try (var notice = WaitNotice.start(terminal, "changes; Ctrl-C stops watching")) {
         while (left > 0) {
             JsonNode page = ask("GET", path + "&prev&wait=30s" + at, new byte[0], Map.of("Accept", "application/json"))
                     .json();
             List<JsonNode> events =
                     page.path("events").valueStream().limit(left).toList();
+            if (!events.isEmpty()) {
+                notice.close();
+            }
             print(events, changes);
             terminal.out().flush();
             left -= events.size();
             at = "&from=" + page.path("next").asLong();
+        }
         }
     }
 

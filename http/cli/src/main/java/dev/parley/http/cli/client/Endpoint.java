@@ -153,7 +153,7 @@ public final class Endpoint {
             Duration answersWithin) {
         terminal.requireWritten();
         return new NodeRequest(nodes(terminal), method, path, body, withProof(terminal, headers), answersWithin)
-                .send(NodeAnswer::read, Endpoint::refused);
+                .send(terminal, NodeAnswer::read, Endpoint::refused);
     }
 
     /** Adds the token of the access file, unless the request has its own. */
@@ -178,6 +178,7 @@ public final class Endpoint {
     public HttpHeaders download(Terminal terminal, String path, Path file, Copy copy) {
         return new NodeRequest(nodes(terminal), "GET", path, new byte[0], withProof(terminal, Map.of()))
                 .send(
+                        terminal,
                         answer -> {
                             try (OutputStream out = new OnDisk(file)) {
                                 copy.run(answer.getInputStream(), out);
@@ -228,6 +229,7 @@ public final class Endpoint {
         }
     }
 
+    /** The failure for an error response, in the words of its problem document. */
     public static CommandFailure refused(NodeRequest.Refusal refusal) {
         int status = refusal.status();
         int exitCode = status == 503 || status == 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;

@@ -1,5 +1,10 @@
 package dev.parley.http.cli.client;
 
+import java.net.SocketException;
+import java.util.Arrays;
+import java.util.function.Function;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.WaitNotice;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import java.io.IOException;
@@ -28,6 +33,7 @@ import javax.net.ssl.SSLException;
  * @param answersWithin how long each node may take
  * @param tls empty: the default of this process
  */
+@SuppressWarnings("try") // a notice only has to be closed
 public record NodeRequest(
         List<NodeUrl> nodes,
         String method,
@@ -80,13 +86,24 @@ public record NodeRequest(
      * @throws CommandFailure when nobody answers, or the answer is an error
      */
     public <T> T send(Reader<T> reader, Refused refused) {
+        return send(subject -> WaitNotice.none(), reader, refused);
+    }
+
+    /** Like {@link #send(Reader, Refused)}, and tells the user which node is slow to connect or to respond. */
+    public <T> T send(Terminal terminal, Reader<T> reader, Refused refused) {
+        return send(subject -> WaitNotice.start(terminal, subject), reader, refused);
+    }
+
+    private <T> T send(Function<String, WaitNotice> notices, Reader<T> reader, Refused refused) {
         for (int i = 0; ; i++) {
             NodeUrl node = nodes.get(i);
             boolean last = i == nodes.size() - 1;
             Optional<HttpURLConnection> connection = Optional.empty();
             try {
-                connection = Optional.of(connect(node));
-                return exchange(node, connection.get(), reader, refused);
+                try (var notice = notices.apply((node.isTls() ? "a TLS connection to " : "a connection to ") + node)) {
+                    connection = Optional.of(connect(node));
+                }
+                return exchange(node, connection.get(), notices, reader, refused);
             } catch (CommandFailure failure) {
                 boolean mayAskAnother =
                         failure.exitCode() == ExitCode.UNAVAILABLE && (isRead() || connection.isEmpty());
@@ -103,12 +120,16 @@ public record NodeRequest(
                 + " did not serve either";
     }
 
-    private <T> T exchange(NodeUrl node, HttpURLConnection connection, Reader<T> reader, Refused refused) {
+    private <T> T exchange(NodeUrl node, HttpURLConnection connection, Function<String, WaitNotice> notices, Reader<T> reader, Refused refused) {
         try {
-            if (hasBody()) {
-                connection.getOutputStream().write(body);
+            int status;
+            String response = node + " to respond to " + method + " " + path.split("\\?", 2)[0];
+            try (var notice = isLongPoll() ? WaitNotice.none() : notices.apply(response)) {
+                if (hasBody()) {
+                    connection.getOutputStream().write(body);
+                }
+                status = connection.getResponseCode();
             }
-            int status = connection.getResponseCode();
             if (status < 0) {
                 throw new CommandFailure(ExitCode.UNAVAILABLE, "what answers at " + node + " does not speak HTTP");
             }
@@ -125,6 +146,11 @@ public record NodeRequest(
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** The node holds such a request on purpose, and only the command knows what it is waiting for. */
+    private boolean isLongPoll() {
+        return path.contains("?wait=") || path.contains("&wait=") || answersWithin.compareTo(ANSWERS_WITHIN) > 0;
     }
 
     private boolean hasBody() {
@@ -170,8 +196,19 @@ public record NodeRequest(
                 "no TLS connection to " + node + " (" + noTls.getMessage()
                         + "); PARLEY_CA_FILE names the authority of its"
                         + " certificate, and a node without one speaks plain http://";
+            case SocketTimeoutException timeout when node.isTls() && isAfterConnect(timeout) ->
+                "no TLS connection to " + node + " (the handshake timed out); the port accepts connections, so the node"
+                        + " may be overloaded or paused";
+            case SocketException broken when node.isTls() && isAfterConnect(broken) ->
+                "no TLS connection to " + node + " (the connection was closed during the handshake); check the node's log";
             default -> "no node answers at " + node + "; start one with parley dev, or name one with --endpoint";
         };
+    }
+
+    /** {@link HttpsURLConnection} connects and shakes hands in one call, so only the stack tells which of the two failed. */
+    private static boolean isAfterConnect(IOException failure) {
+        return Arrays.stream(failure.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("startHandshake"));
     }
 
     /** @param stream null when the answer has no body */

@@ -25,6 +25,10 @@ public record NodeUrl(URI uri) {
         }
     }
 
+    public boolean isTls() {
+        return "https".equalsIgnoreCase(uri.getScheme());
+    }
+
     /** @param path encoded already */
     public URI at(String path) {
         return URI.create(uri + path);

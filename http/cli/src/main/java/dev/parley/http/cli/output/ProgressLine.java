@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 public final class ProgressLine implements AutoCloseable {
     private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long EVERY_MILLIS = 200;
-    private static final String CLEAR = "\r\u001b[K";
+    static final String CLEAR = "\r\u001b[K";
     private static final int COLUMNS = 80;
 
     private final Terminal terminal;

@@ -1,5 +1,7 @@
 package dev.parley.http.cli.run;
 
+import java.util.stream.Collectors;
+import dev.parley.http.cli.output.WaitNotice;
 import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
@@ -23,11 +25,13 @@ final class ConfigNodes {
     /** Without the variables for TLS, whose files {@link Endpoint} would otherwise parse again for each request. */
     private final Terminal terminal;
 
+    private final Terminal user;
     private final List<NodeUrl> nodes;
     private final AtomicInteger current = new AtomicInteger();
 
     /** @param nodes from {@link Endpoint#nodes(Terminal)}, which has also loaded the certificates */
     ConfigNodes(Terminal terminal, List<NodeUrl> nodes) {
+        this.user = terminal;
         this.environment = terminal.environment();
         this.terminal = new Terminal(
                 terminal.in(),
@@ -37,6 +41,11 @@ final class ConfigNodes {
                 terminal.err(),
                 Map.of(AccessFile.VARIABLE, environment.getOrDefault(AccessFile.VARIABLE, "")));
         this.nodes = nodes;
+    }
+
+    /** Only the first read keeps the user waiting. The requests themselves are silent, because the program shares the terminal. */
+    WaitNotice firstReadNotice() {
+        return WaitNotice.start(user, "the configuration from " + nodes.stream().map(NodeUrl::toString).collect(Collectors.joining(", ")));
     }
 
     int count() {
@@ -52,7 +61,7 @@ final class ConfigNodes {
             if (isTemporary(failure)) {
                 current.compareAndSet(index, (index + 1) % nodes.size());
             }
-            if (nodes.get(index).uri().getScheme().equalsIgnoreCase("https")) {
+            if (nodes.get(index).isTls()) {
                 reloadCertificates();
             }
             throw failure;

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 /** Feeds events to the {@link RunStateMachine}, and carries out its actions. */
 final class RunLoop implements AutoCloseable {
     private final RunOptions options;
+    private final ConfigNodes nodes;
     private final Consumer<String> log;
     private final Wakeups wakeups = new Wakeups();
     private final ProgramRunner runner;
@@ -30,6 +31,7 @@ final class RunLoop implements AutoCloseable {
     /** @param inherited the environment of {@code run} */
     RunLoop(RunOptions options, Map<String, String> inherited, ConfigNodes nodes, Consumer<String> log) {
         this.options = options;
+        this.nodes = nodes;
         this.log = log;
         Map<String, String> environment = ProgramEnvironment.of(inherited, options);
         var parser = new ProgramConfigParser(options, environment.keySet(), ChildProcess.environmentCharset());
@@ -88,10 +90,13 @@ final class RunLoop implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("try") // a notice only has to be closed
     private void awaitFirstRead() throws InterruptedException {
+try (var notice = nodes.firstReadNotice()) {
         if (!wakeups.await(this::isStartDecided, ConfigFeed.START_TIMEOUT) && !hasCachedConfig) {
             // There is nothing else to start from, so a slow node gets the time that its request allows.
             wakeups.await(() -> isStartDecided() || feed.haveAllNodesFailed(), Wakeups.FOREVER);
+        }
         }
         if (runner.isOver()) {
             return;
