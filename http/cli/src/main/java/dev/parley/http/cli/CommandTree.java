@@ -125,6 +125,7 @@ final class CommandTree {
         all.put("recover", () -> new RecoverCommand(terminal));
         all.put("completion", () -> new CompletionCommand(terminal));
         all.put("train", () -> new TrainCommand(terminal));
+        all.put("train-client", () -> new TrainClientCommand(terminal));
         return all;
     }
 
@@ -151,16 +152,7 @@ final class CommandTree {
         int exitCode = asksForHelp
                 ? help(List.of(arguments).subList(1, arguments.length))
                 : root.execute(withFlagsBehindTheCommand(List.of(arguments)).toArray(String[]::new));
-        return ended(terminal, exitCode);
-    }
-
-    /** The exit code of a command that ended with this one, once what it printed is known to have arrived. */
-    static int ended(Terminal terminal, int exitCode) {
-        terminal.out().flush();
-        return terminal.bytesOut()
-                .failure()
-                .map(lost -> lost(terminal, lost, exitCode))
-                .orElse(exitCode);
+        return CommandExit.ended(terminal, exitCode);
     }
 
     /** The clients of other stores take {@code --endpoint} before the command, too. */
@@ -187,15 +179,6 @@ final class CommandTree {
             command += arguments.get(command).matches("--endpoint|--output|-o") ? 2 : 1;
         }
         return command;
-    }
-
-    /** A reader that has ended, as {@code head} does, has what it wanted; all else is worth a sentence. */
-    private static int lost(Terminal terminal, IOException failure, int exitCode) {
-        if (terminal.bytesOut().kind() == StreamKind.PIPE) {
-            return ExitCode.PIPE_CLOSED;
-        }
-        terminal.err().println("parley: the output could not be written: " + FileFailure.sentence(failure));
-        return exitCode == ExitCode.OK ? ExitCode.OUTPUT_LOST : exitCode;
     }
 
     /** Help for a command that is none would be that of the level above, which hides the slip. */
@@ -225,12 +208,8 @@ final class CommandTree {
         try {
             return Path.of(name);
         } catch (InvalidPathException unusable) {
-            throw new TypeConversionException(unusable(unusable));
+            throw new TypeConversionException(CommandExit.unusable(unusable));
         }
-    }
-
-    private static String unusable(InvalidPathException path) {
-        return "no file can be named " + path.getInput() + " in this locale; set LC_ALL=C.UTF-8";
     }
 
     /** {@code help kv put} says what {@code kv put --help} does, but forgives no command that is none. */
@@ -252,7 +231,7 @@ final class CommandTree {
         String sentence = wrong instanceof UnmatchedArgumentException unmatched
                 ? unknown(command, unmatched.getUnmatched().getFirst())
                 : firstLine(wrong);
-        tell(new CommandFailure(ExitCode.USAGE, sentence), isJson);
+        CommandExit.failed(terminal, new CommandFailure(ExitCode.USAGE, sentence), isJson);
         if (!isJson) {
             terminal.err().println("See " + command.qualifiedName() + " --help");
         }
@@ -285,42 +264,8 @@ final class CommandTree {
                         .orElseGet(() -> Nearest.hint(given, names));
     }
 
-    /** Says what went wrong. @return the exit code */
-    int failed(Exception failure, boolean isJson) {
-        return switch (failure) {
-            case CommandFailure expected -> tell(expected, isJson);
-            case ConfigException wrong ->
-                tell(new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage())), isJson);
-            case ParameterException wrong -> usage(wrong, isJson);
-            case InvalidPathException path -> tell(new CommandFailure(ExitCode.USAGE, unusable(path)), isJson);
-            case CertFailure refused ->
-                tell(new CommandFailure(ExitCode.FAILED, String.valueOf(refused.getMessage())), isJson);
-            // Said when the command has ended, as for one that has nothing more to print.
-            case OutputLost lost -> ExitCode.OK;
-            default -> tell(new CommandFailure(ExitCode.INTERNAL, fault(failure)), isJson);
-        };
-    }
-
-    /** For programs an object, for people a sentence. */
-    private int tell(CommandFailure failure, boolean isJson) {
-        terminal.err().println(isJson ? failure.problem() : "parley: " + failure.getMessage());
-        return failure.exitCode();
-    }
-
-    /**
-     * Where it happened, for whoever mends it. Only the message of a failed disk is for everybody: others can hold what was given to the
-     * program, also a secret.
-     */
-    private static String fault(Exception failure) {
-        if (failure instanceof UncheckedIOException disk && disk.getCause() != null) {
-            return FileFailure.sentence(disk.getCause());
-        }
-        String place = Arrays.stream(failure.getStackTrace())
-                .filter(frame -> frame.getClassName().startsWith("dev.parley."))
-                .findFirst()
-                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
-                .orElse("");
-        return "a fault of the program, not of yours: " + failure.getClass().getSimpleName() + place;
+    private int failed(Exception failure, boolean isJson) {
+        return failure instanceof ParameterException wrong ? usage(wrong, isJson) : CommandExit.failed(terminal, failure, isJson);
     }
 
     private static String firstLine(Exception failure) {
@@ -340,7 +285,7 @@ final class CommandTree {
         @CommandLine.Option(
                 names = {"-V", "--version"},
                 versionHelp = true,
-                description = "Prints the version.")
+                description = "Prints the version, the commit and the format level.")
         boolean version;
 
         @Override
@@ -351,7 +296,7 @@ final class CommandTree {
         static final class Versions implements CommandLine.IVersionProvider {
             @Override
             public String[] getVersion() {
-                return new String[] {"parley " + BuildVersion.text()};
+                return BuildVersion.lines().toArray(String[]::new);
             }
         }
     }

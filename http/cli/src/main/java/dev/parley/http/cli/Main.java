@@ -36,40 +36,49 @@ public final class Main {
                                     + " by standard input");
             System.exit(ExitCode.USAGE);
         }
-        List<String> words = typed.orElseThrow();
-        int exitCode = plainNode(words, terminal)
-                .map(node -> run(node, terminal))
-                .orElseGet(() -> CommandTree.of(terminal, words).run(words.toArray(String[]::new)));
+        int exitCode = run(typed.orElseThrow(), terminal);
         terminal.err().flush();
         System.exit(exitCode);
     }
 
+    /** Runs one command line and returns its exit code. */
+    static int run(List<String> words, Terminal terminal) {
+        Optional<Runnable> plain = plain(words, terminal);
+        if (plain.isEmpty()) {
+            return CommandTree.of(terminal, words).run(words.toArray(String[]::new));
+        }
+        try {
+            plain.get().run();
+            return CommandExit.ended(terminal, ExitCode.OK);
+        } catch (RuntimeException failure) {
+            return CommandExit.ended(terminal, CommandExit.failed(terminal, failure, false));
+        }
+    }
+
     /**
-     * A command that runs a node, read without picocli. The JVM keeps no class of picocli in its cache, because they are compiled for
-     * Java 5, so loading them would take a third of the time until a node is ready.
+     * Parses the commands whose start time matters most without picocli. The JVM keeps no class of picocli in its cache, because they are
+     * compiled for Java 5, so loading them would take a third of the time until a node is ready.
      *
      * @return empty when the words are of another command, or leave a question that {@link CommandTree} has to answer
      */
-    private static Optional<Runnable> plainNode(List<String> words, Terminal terminal) {
+    private static Optional<Runnable> plain(List<String> words, Terminal terminal) {
         if (words.isEmpty()) {
             return Optional.empty();
         }
-        List<String> flags = words.subList(1, words.size());
+        List<String> rest = words.subList(1, words.size());
         return switch (words.getFirst()) {
-            case "dev" -> DevCommand.plain(flags, terminal);
-            case "node" -> NodeCommand.plain(flags, terminal);
+            case "dev" -> DevCommand.plain(rest, terminal).map(Main::preloading);
+            case "node" -> NodeCommand.plain(rest, terminal).map(Main::preloading);
+            case "kv" -> PlainKvCommand.of(rest, terminal);
             default -> Optional.empty();
         };
     }
 
-    private static int run(Runnable node, Terminal terminal) {
-        JvmSettings.preload();
-        try {
+    private static Runnable preloading(Runnable node) {
+        return () -> {
+            JvmSettings.preload();
             node.run();
-            return CommandTree.ended(terminal, ExitCode.OK);
-        } catch (RuntimeException failure) {
-            return CommandTree.ended(terminal, new CommandTree(terminal).failed(failure, false));
-        }
+        };
     }
 
     /** All commands, ready to execute with the streams and the environment of this process; they answer with the exit code. */

@@ -1,5 +1,6 @@
 package dev.parley.http.cli;
 
+import picocli.CommandLine.Parameters;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.http.cli.bench.Bench;
 import dev.parley.http.cli.bench.BenchAccess;
@@ -56,6 +57,9 @@ final class TrainCommand implements Runnable {
     @Option(names = "--load", description = "How long the nodes are kept busy. Default: ${DEFAULT-VALUE}")
     private String load = "0s";
 
+    @Parameters(description = "A program to run against the node with TLS: the JVM that learns from train-client.")
+    private List<String> client = List.of();
+
     TrainCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -76,6 +80,8 @@ final class TrainCommand implements Runnable {
         }
         if (busy.isPositive()) {
             trainCluster(busy.dividedBy(4));
+        }
+        if (busy.isPositive() || !client.isEmpty()) {
             trainSecureNode(busy.dividedBy(4));
         }
     }
@@ -113,14 +119,34 @@ final class TrainCommand implements Runnable {
             var security = SecureNodes.in(place);
             try (var node = new TrainingNodes(place, 1, port, security.settings())) {
                 security.enforce(node.url(), node.secret());
+                if (!client.isEmpty()) {
+                    runClient(node.url(), security);
+                }
                 var access = new BenchAccess(
                         AccessFile.firstLine(security.access()) + "\r\n",
                         Optional.of(
                                 ClientTls.context(Optional.of(security.authority()), Optional.empty(), Instant.now())));
-                putAndGet(plan(node.address(), time.dividedBy(2), access));
+                if (time.isPositive()) {
+                    putAndGet(plan(node.address(), time.dividedBy(2), access));
+                }
             }
         } catch (IOException | GeneralSecurityException failure) {
             throw new CommandFailure(ExitCode.FAILED, "no node with TLS could be trained: " + failure);
+        }
+    }
+
+    private void runClient(String url, SecureNodes security) throws IOException {
+        var builder = new ProcessBuilder(client).inheritIO();
+        Map<String, String> environment = builder.environment();
+        // The user's own variables name the endpoint and the credentials of a real cluster.
+        environment.keySet().removeIf(name -> name.startsWith("PARLEY_"));
+        environment.put(TrainClientCommand.TRAINING, "true");
+        environment.put(Endpoint.VARIABLE, url);
+        environment.put(AccessFile.VARIABLE, security.access().toString());
+        environment.put("PARLEY_CA_FILE", security.authority().toString());
+        int exitCode = builder.start().onExit().join().exitValue();
+        if (exitCode != ExitCode.OK) {
+            throw new CommandFailure(ExitCode.FAILED, "the training of commands ended with exit code " + exitCode);
         }
     }
 

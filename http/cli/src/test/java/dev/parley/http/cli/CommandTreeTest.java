@@ -1,9 +1,12 @@
 package dev.parley.http.cli;
 
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
@@ -214,7 +217,9 @@ final class CommandTreeTest {
     @ValueSource(strings = {"--version", "version"})
     void theVersionIsPrinted(String asked) {
         assertEquals(ExitCode.OK, run(asked));
-        assertTrue(out.toString().startsWith("parley "), out.toString());
+        assertLinesMatch(
+                List.of("parley \\S+", "commit (unknown|[0-9a-f]{8,}(-dirty)?)", "format level " + EntryCodec.FORMAT_LEVEL),
+                out.toString().lines().toList());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.command.EntryCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +118,14 @@ final class LauncherTest {
         Map<String, String> environment =
                 Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString());
         assertTrue(run(70, environment, "kv").contains("[ERROR] built"));
-        assertEquals(List.of("parley 1.2"), run(0, environment, "--version"));
+        for (String file : List.of(
+                "http/cli/src/build/commit", "store/src/main/java/dev/parley/store/command/EntryCodec.java")) {
+            Files.createDirectories(directory.resolve(file).getParent());
+            Files.copy(Path.of("../..", file), directory.resolve(file));
+        }
+        assertEquals(
+                List.of("parley 1.2", "commit unknown", "format level " + EntryCodec.FORMAT_LEVEL),
+                run(0, environment, "--version"));
     }
 
     @Test
@@ -181,6 +189,14 @@ final class LauncherTest {
         assertTrue(run(0, environment, "kv").contains(usesThatOfCommands));
         jar();
         assertFalse(run(0, environment, "kv").contains(usesThatOfCommands));
+    }
+
+    @Test
+    void onJava21NodesAndCommandsHaveSeparateArchives() throws Exception {
+        String archive = "-XX:SharedArchiveFile=" + jar().getParent().toRealPath().resolve("parley-21");
+
+        assertTrue(words("", "node").contains(archive + ".jsa"));
+        assertTrue(words("", "kv").contains(archive + "-commands.jsa"));
     }
 
     @Test

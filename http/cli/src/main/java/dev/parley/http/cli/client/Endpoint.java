@@ -32,11 +32,8 @@ import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
 /** Options of every command that talks to a running node, and the one way it is asked. */
-public final class Endpoint {
+public final class Endpoint implements SharedJson {
     public static final String VARIABLE = "PARLEY_ENDPOINT";
-
-    public static final ObjectMapper JSON =
-            ExactNumbers.mapper(new JsonFactory()).build();
 
     @Option(
             names = "--endpoint",

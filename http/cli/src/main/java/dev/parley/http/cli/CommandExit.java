@@ -1,0 +1,104 @@
+package dev.parley.http.cli;
+
+import dev.parley.http.Nearest;
+import dev.parley.http.cli.cert.CertCommands;
+import dev.parley.http.cli.cert.CertFailure;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.FileFailure;
+import dev.parley.http.cli.console.GivenOptions;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.OutputLost;
+import dev.parley.http.cli.console.StreamKind;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.help.CommandHelp;
+import dev.parley.http.cli.help.CompletionCommand;
+import dev.parley.http.cli.output.OutputForm;
+import dev.parley.http.cli.output.PrintingCommand;
+import dev.parley.http.cli.run.RunProgramCommand;
+import dev.parley.http.node.config.ConfigException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Turns the way a command ended into a message and an exit code. */
+final class CommandExit {
+    private CommandExit() {}
+
+    /** The exit code of a command that ended with this one, once what it printed is known to have arrived. */
+    static int ended(Terminal terminal, int exitCode) {
+        terminal.out().flush();
+        return terminal.bytesOut()
+                .failure()
+                .map(lost -> lost(terminal, lost, exitCode))
+                .orElse(exitCode);
+    }
+
+    /** A reader that has ended, as {@code head} does, has what it wanted; all else is worth a sentence. */
+    private static int lost(Terminal terminal, IOException failure, int exitCode) {
+        if (terminal.bytesOut().kind() == StreamKind.PIPE) {
+            return ExitCode.PIPE_CLOSED;
+        }
+        terminal.err().println("parley: the output could not be written: " + FileFailure.sentence(failure));
+        return exitCode == ExitCode.OK ? ExitCode.OUTPUT_LOST : exitCode;
+    }
+
+    /** Says what went wrong. @return the exit code */
+    static int failed(Terminal terminal, Exception failure, boolean isJson) {
+        return switch (failure) {
+            case CommandFailure expected -> tell(terminal, expected, isJson);
+            case ConfigException wrong ->
+                tell(terminal, new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage())), isJson);
+            case InvalidPathException path -> tell(terminal, new CommandFailure(ExitCode.USAGE, unusable(path)), isJson);
+            case CertFailure refused ->
+                tell(terminal, new CommandFailure(ExitCode.FAILED, String.valueOf(refused.getMessage())), isJson);
+            // Said when the command has ended, as for one that has nothing more to print.
+            case OutputLost lost -> ExitCode.OK;
+            default -> tell(terminal, new CommandFailure(ExitCode.INTERNAL, fault(failure)), isJson);
+        };
+    }
+
+    /** For programs an object, for people a sentence. */
+    private static int tell(Terminal terminal, CommandFailure failure, boolean isJson) {
+        terminal.err().println(isJson ? failure.problem() : "parley: " + failure.getMessage());
+        return failure.exitCode();
+    }
+
+    /**
+     * Where it happened, for whoever mends it. Only the message of a failed disk is for everybody: others can hold what was given to the
+     * program, also a secret.
+     */
+    private static String fault(Exception failure) {
+        if (failure instanceof UncheckedIOException disk && disk.getCause() != null) {
+            return FileFailure.sentence(disk.getCause());
+        }
+        String place = Arrays.stream(failure.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("dev.parley."))
+                .findFirst()
+                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+        return "a fault of the program, not of yours: " + failure.getClass().getSimpleName() + place;
+    }
+
+    static String unusable(InvalidPathException path) {
+        return "no file can be named " + path.getInput() + " in this locale; set LC_ALL=C.UTF-8";
+    }
+}

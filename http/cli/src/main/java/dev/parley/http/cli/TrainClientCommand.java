@@ -1,0 +1,46 @@
+package dev.parley.http.cli;
+
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/**
+ * Runs typical commands against the node that {@link TrainCommand} provides, so that the JVM's cache for commands holds the classes of
+ * requests, TLS, JSON and listings. The JVM loads the whole cache at every start, which is why commands do not share the cache of nodes.
+ */
+@Command(name = "train-client", hidden = true, description = "Runs typical commands against the node of parley train.")
+final class TrainClientCommand implements Runnable {
+    /** Marks the environment that {@link TrainCommand} has prepared. */
+    static final String TRAINING = "PARLEY_TRAINING";
+
+    private static final List<String> COMMANDS = List.of(
+            "kv put train/a 1",
+            "kv get train/a",
+            "kv put train/b 2 --ttl 1h --json",
+            "kv ls train/ --output table",
+            "kv del train/a",
+            "config set train/pool 50",
+            "config get train/pool",
+            "config list train/",
+            "status");
+
+    private final Terminal terminal;
+
+    TrainClientCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public void run() {
+        if (!terminal.environment().containsKey(TRAINING)) {
+            throw new CommandFailure(ExitCode.USAGE, "train-client writes to its node, so only parley train may run it");
+        }
+        for (String command : COMMANDS) {
+            if (Main.run(List.of(command.split(" ")), terminal) != ExitCode.OK) {
+                throw new CommandFailure(ExitCode.FAILED, "the training stopped at: parley " + command);
+            }
+        }
+    }
+}
