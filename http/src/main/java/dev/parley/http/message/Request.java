@@ -385,8 +385,10 @@ public class Request {
         return stream;
     }
 
-    private static Problem tooLarge(int bytesMax) {
-        return Problem.of(ProblemType.BODY_TOO_LARGE, "The body must have at most " + bytesMax + " bytes.");
+    private Problem tooLarge(int bytesMax) {
+        return Problem.of(
+                ProblemType.BODY_TOO_LARGE,
+                "The body must have at most " + bytesMax + " bytes" + limits.endOfSizeRefusal(bytesMax));
     }
 
     /**

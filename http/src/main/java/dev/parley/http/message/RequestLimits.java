@@ -92,20 +92,37 @@ public record RequestLimits(int keyBytes, int valueBytes, int operations, int re
 
     private void requireOperations(int count, String branch) {
         if (count > operations) {
-            throw Problem.field(branch, "A transaction must have at most " + operations + " operations.");
+            throw Problem.field(
+                    branch,
+                    "A transaction must have at most " + operations + " operations" + setBy("limits.operations"));
         }
     }
 
     private void key(Key key, String pointer) {
         if (key.bytes().size() > keyBytes) {
-            throw problem(ProblemType.MALFORMED_KEY, pointer, "A key must have at most " + keyBytes + " bytes.");
+            throw problem(
+                    ProblemType.MALFORMED_KEY,
+                    pointer,
+                    "A key must have at most " + keyBytes + " bytes" + setBy("limits.key-bytes"));
         }
     }
 
     private void value(int size, String pointer) {
         if (size > valueBytes) {
-            throw problem(ProblemType.BODY_TOO_LARGE, pointer, "A value must have at most " + valueBytes + " bytes.");
+            throw problem(
+                    ProblemType.BODY_TOO_LARGE,
+                    pointer,
+                    "A value must have at most " + valueBytes + " bytes" + setBy("limits.value-bytes"));
         }
+    }
+
+    /** The end of a refusal for a body or a line of more than {@code bytesMax}. It names the setting only if raising it would help. */
+    public String endOfSizeRefusal(int bytesMax) {
+        return bytesMax == requestBytes && requestBytes < AGREED.requestBytes ? setBy("limits.request-bytes") : ".";
+    }
+
+    private static String setBy(String setting) {
+        return " (setting " + setting + ").";
     }
 
     private static Problem problem(ProblemType type, String pointer, String detail) {

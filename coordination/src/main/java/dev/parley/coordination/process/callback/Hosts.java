@@ -35,7 +35,8 @@ public record Hosts(List<String> allowed) {
         boolean may = allowed.stream()
                 .anyMatch(each -> each.equalsIgnoreCase(host) || each.equalsIgnoreCase(host + ":" + port));
         if (!may) {
-            return Optional.of("must be on a host that this node's configuration allows, was " + host + ":" + port);
+            return Optional.of(
+                    "must be on a host in this node's setting processes.callback-hosts, was " + host + ":" + port);
         }
         return AddressRule.isNeverCalled(host) ? Optional.of("must not be link-local, was " + host) : Optional.empty();
     }

@@ -39,7 +39,7 @@ public final class CommandKind implements Kind {
         SortedMap<String, String> values = arguments.texts("parameters");
         Optional<AllowedCommand> command = name.map(commands::get);
         if (name.isPresent() && command.isEmpty()) {
-            arguments.fault("/command", "is not a command of this node's configuration: " + name.get());
+            arguments.fault("/command", "is not listed in this node's setting processes.commands: " + name.get());
         }
         command.ifPresent(known ->
                 known.faults("/parameters", values).forEach(fault -> arguments.fault(fault.field(), fault.rule())));

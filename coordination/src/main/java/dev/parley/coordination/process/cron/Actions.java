@@ -78,7 +78,7 @@ public record Actions(Hosts hosts, Calls calls, Map<String, AllowedCommand> comm
         Optional<String> name = arguments.text("command", NAME_CHARS_MAX);
         Optional<AllowedCommand> command = name.map(commands::get);
         if (name.isPresent() && command.isEmpty()) {
-            arguments.fault("/command", "is not a command of this node's configuration: " + name.get());
+            arguments.fault("/command", "is not listed in this node's setting processes.commands: " + name.get());
         }
         command.ifPresent(known ->
                 known.faults("/parameters", values).forEach(fault -> arguments.fault(fault.field(), fault.rule())));

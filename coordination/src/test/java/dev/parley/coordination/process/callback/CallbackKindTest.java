@@ -161,7 +161,7 @@ class CallbackKindTest {
                 System::nanoTime);
         assertEquals(List.of(), faults("http://a.example:8080/x"));
         assertEquals(List.of(), faults("https://B.example/"));
-        String rule = "must be on a host that this node's configuration allows, was ";
+        String rule = "must be on a host in this node's setting processes.callback-hosts, was ";
         assertEquals(List.of(new Fault("/url", rule + "a.example:80")), faults("http://a.example/x"));
         assertEquals(
                 List.of(new Fault("/url", "must not be link-local, was 169.254.169.254")),

@@ -154,7 +154,7 @@ class CommandProcessTest {
     @Test
     void onlyWhatTheConfigurationNamesCanBeRun() {
         assertEquals(
-                List.of(new Fault("/command", "is not a command of this node's configuration: rm")),
+                List.of(new Fault("/command", "is not listed in this node's setting processes.commands: rm")),
                 kind.faults("{\"command\":\"rm\"}"));
         assertEquals(List.of(new Fault("/parameters/script", "must be given")), kind.faults("{\"command\":\"shell\"}"));
         assertThrows(StartFault.class, () -> start("{\"command\":\"rm\"}"));

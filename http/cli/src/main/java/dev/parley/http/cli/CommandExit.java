@@ -1,43 +1,17 @@
 package dev.parley.http.cli;
 
-import dev.parley.http.Nearest;
-import dev.parley.http.cli.cert.CertCommands;
 import dev.parley.http.cli.cert.CertFailure;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
-import dev.parley.http.cli.console.GivenOptions;
-import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.OutputLost;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.help.CommandHelp;
-import dev.parley.http.cli.help.CompletionCommand;
-import dev.parley.http.cli.output.OutputForm;
-import dev.parley.http.cli.output.PrintingCommand;
-import dev.parley.http.cli.run.RunProgramCommand;
 import dev.parley.http.node.config.ConfigException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.TypeConversionException;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Turns the way a command ended into a message and an exit code. */
 final class CommandExit {
@@ -67,7 +41,8 @@ final class CommandExit {
             case CommandFailure expected -> tell(terminal, expected, isJson);
             case ConfigException wrong ->
                 tell(terminal, new CommandFailure(ExitCode.USAGE, String.valueOf(wrong.getMessage())), isJson);
-            case InvalidPathException path -> tell(terminal, new CommandFailure(ExitCode.USAGE, unusable(path)), isJson);
+            case InvalidPathException path ->
+                tell(terminal, new CommandFailure(ExitCode.USAGE, unusable(path)), isJson);
             case CertFailure refused ->
                 tell(terminal, new CommandFailure(ExitCode.FAILED, String.valueOf(refused.getMessage())), isJson);
             // Said when the command has ended, as for one that has nothing more to print.

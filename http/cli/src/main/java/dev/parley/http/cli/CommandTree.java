@@ -2,14 +2,11 @@ package dev.parley.http.cli;
 
 import dev.parley.http.Nearest;
 import dev.parley.http.cli.cert.CertCommands;
-import dev.parley.http.cli.cert.CertFailure;
 import dev.parley.http.cli.cluster.EventsCommand;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.console.GivenOptions;
 import dev.parley.http.cli.console.OneLine;
-import dev.parley.http.cli.console.OutputLost;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.help.CommandHelp;
@@ -20,13 +17,9 @@ import dev.parley.http.cli.lock.LocksCommands;
 import dev.parley.http.cli.output.OutputForm;
 import dev.parley.http.cli.output.PrintingCommand;
 import dev.parley.http.cli.run.RunProgramCommand;
-import dev.parley.http.node.config.ConfigException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -265,7 +258,9 @@ final class CommandTree {
     }
 
     private int failed(Exception failure, boolean isJson) {
-        return failure instanceof ParameterException wrong ? usage(wrong, isJson) : CommandExit.failed(terminal, failure, isJson);
+        return failure instanceof ParameterException wrong
+                ? usage(wrong, isJson)
+                : CommandExit.failed(terminal, failure, isJson);
     }
 
     private static String firstLine(Exception failure) {

@@ -33,7 +33,8 @@ final class PlainKvCommand {
         var endpoint = Endpoint.at(urls.isEmpty() ? "" : urls.getFirst());
         String path = "/v1/kv/" + Endpoint.encode(operands.get(1));
         if (operands.size() == 2 && operands.getFirst().equals("get")) {
-            return Optional.of(() -> terminal.printBytes(endpoint.get(terminal, path).body()));
+            return Optional.of(
+                    () -> terminal.printBytes(endpoint.get(terminal, path).body()));
         }
         if (operands.size() == 3 && operands.getFirst().equals("put")) {
             return Optional.of(() -> put(terminal, endpoint, path, operands.get(2)));

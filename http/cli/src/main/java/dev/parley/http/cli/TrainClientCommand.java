@@ -35,7 +35,8 @@ final class TrainClientCommand implements Runnable {
     @Override
     public void run() {
         if (!terminal.environment().containsKey(TRAINING)) {
-            throw new CommandFailure(ExitCode.USAGE, "train-client writes to its node, so only parley train may run it");
+            throw new CommandFailure(
+                    ExitCode.USAGE, "train-client writes to its node, so only parley train may run it");
         }
         for (String command : COMMANDS) {
             if (Main.run(List.of(command.split(" ")), terminal) != ExitCode.OK) {

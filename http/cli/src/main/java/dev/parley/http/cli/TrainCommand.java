@@ -1,6 +1,5 @@
 package dev.parley.http.cli;
 
-import picocli.CommandLine.Parameters;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.http.cli.bench.Bench;
 import dev.parley.http.cli.bench.BenchAccess;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * A short life of nodes from which the JVM learns for its cache: what a start loads, and with load also which methods are hot and how

@@ -1,18 +1,17 @@
 package dev.parley.http.cli;
 
-import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
-import dev.parley.store.command.EntryCodec;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.help.CommandHelp;
+import dev.parley.store.command.EntryCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
@@ -20,6 +19,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -218,7 +218,10 @@ final class CommandTreeTest {
     void theVersionIsPrinted(String asked) {
         assertEquals(ExitCode.OK, run(asked));
         assertLinesMatch(
-                List.of("parley \\S+", "commit (unknown|[0-9a-f]{8,}(-dirty)?)", "format level " + EntryCodec.FORMAT_LEVEL),
+                List.of(
+                        "parley \\S+",
+                        "commit (unknown|[0-9a-f]{8,}(-dirty)?)",
+                        "format level " + EntryCodec.FORMAT_LEVEL),
                 out.toString().lines().toList());
     }
 

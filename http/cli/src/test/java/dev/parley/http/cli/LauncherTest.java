@@ -118,8 +118,8 @@ final class LauncherTest {
         Map<String, String> environment =
                 Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString());
         assertTrue(run(70, environment, "kv").contains("[ERROR] built"));
-        for (String file : List.of(
-                "http/cli/src/build/commit", "store/src/main/java/dev/parley/store/command/EntryCodec.java")) {
+        for (String file :
+                List.of("http/cli/src/build/commit", "store/src/main/java/dev/parley/store/command/EntryCodec.java")) {
             Files.createDirectories(directory.resolve(file).getParent());
             Files.copy(Path.of("../..", file), directory.resolve(file));
         }
@@ -193,7 +193,8 @@ final class LauncherTest {
 
     @Test
     void onJava21NodesAndCommandsHaveSeparateArchives() throws Exception {
-        String archive = "-XX:SharedArchiveFile=" + jar().getParent().toRealPath().resolve("parley-21");
+        String archive =
+                "-XX:SharedArchiveFile=" + jar().getParent().toRealPath().resolve("parley-21");
 
         assertTrue(words("", "node").contains(archive + ".jsa"));
         assertTrue(words("", "kv").contains(archive + "-commands.jsa"));

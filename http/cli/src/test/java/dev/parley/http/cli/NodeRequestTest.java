@@ -1,22 +1,20 @@
 package dev.parley.http.cli;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.console.CommandFailure;
-import java.time.Duration;
-import org.awaitility.Awaitility;
-import dev.parley.http.cli.output.WaitNotice;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.NodeRequest;
 import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.WaitNotice;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,9 +23,11 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,7 +142,8 @@ final class NodeRequestTest {
         String notice = "parley: waiting for http://" + address(right) + " to respond to GET /v1/kv/slow\n";
         right.createContext("/v1/kv/slow", exchange -> {
             try (exchange) {
-                Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> err.toString().endsWith(notice));
+                Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> err.toString()
+                        .endsWith(notice));
                 exchange.sendResponseHeaders(200, 1);
                 exchange.getResponseBody().write('v');
             }
@@ -163,12 +164,14 @@ final class NodeRequestTest {
     void aTlsHandshakeThatTimesOutIsNotANodeThatIsDown() throws IOException {
         // The kernel completes the connection, and nobody ever reads from it.
         try (var silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
-            var node = NodeUrl.parse("https://127.0.0.1:" + silent.getLocalPort()).orElseThrow();
+            var node =
+                    NodeUrl.parse("https://127.0.0.1:" + silent.getLocalPort()).orElseThrow();
             var request = new NodeRequest(List.of(node), "GET", "/", new byte[0], Map.of(), Duration.ofSeconds(1));
 
             // On a stalled machine, the short timeout may expire before the connection is made.
             Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                var failure = assertThrows(CommandFailure.class, () -> request.send(NodeAnswer::read, Endpoint::refused));
+                var failure =
+                        assertThrows(CommandFailure.class, () -> request.send(NodeAnswer::read, Endpoint::refused));
                 String message = String.valueOf(failure.getMessage());
                 assertTrue(message.startsWith("no TLS connection to " + node + " (the handshake timed out)"), message);
             });

@@ -41,7 +41,8 @@ final class PlainKvCommandTest {
                         + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
                 byte[] body = "{\"title\":\"No such key\"}".getBytes(UTF_8);
                 exchange.getResponseHeaders().add("Parley-Revision", "7");
-                exchange.sendResponseHeaders(exchange.getRequestURI().getPath().endsWith("missing") ? 404 : 200, body.length);
+                exchange.sendResponseHeaders(
+                        exchange.getRequestURI().getPath().endsWith("missing") ? 404 : 200, body.length);
                 exchange.getResponseBody().write(body);
             }
         });
@@ -81,7 +82,9 @@ final class PlainKvCommandTest {
 
         Observed full = observe(terminal -> new CommandTree(terminal).run(words.toArray(String[]::new)));
         Observed shortcut = observe(terminal -> {
-            assertEquals(isPlain, PlainKvCommand.of(words.subList(1, words.size()), terminal).isPresent());
+            assertEquals(
+                    isPlain,
+                    PlainKvCommand.of(words.subList(1, words.size()), terminal).isPresent());
             return Main.run(words, terminal);
         });
 

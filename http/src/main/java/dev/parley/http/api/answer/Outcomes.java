@@ -342,9 +342,14 @@ public final class Outcomes {
         return switch (why) {
             case NOT_READY -> Problem.of(ProblemType.NOT_READY, "The node is not ready; /readyz says what is missing.");
             case NO_QUORUM -> Problem.of(ProblemType.NO_QUORUM, "ZooKeeper does not answer or has no quorum.");
-            case QUEUE_FULL -> Problem.of(ProblemType.QUEUE_FULL, "Too many requests are waiting.");
+            case QUEUE_FULL ->
+                Problem.of(
+                        ProblemType.QUEUE_FULL,
+                        "Too many requests are waiting; the setting requests.queue-max limits the writes.");
             case LOG_FULL ->
-                Problem.of(ProblemType.LOG_FULL, "The log holds as much as it may; /v1/status says who holds it back.");
+                Problem.of(
+                        ProblemType.LOG_FULL,
+                        "The log is as large as the setting log.bytes-max allows; /v1/status says who holds it back.");
             case DISK_FULL ->
                 Problem.of(
                         ProblemType.DISK_FULL,

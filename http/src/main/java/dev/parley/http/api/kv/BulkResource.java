@@ -124,9 +124,11 @@ public final class BulkResource implements Resource {
             BulkAnswers.Line line = answers.next(lines.isOverlong() ? 0 : lines.length());
             try {
                 if (lines.isOverlong()) {
+                    int bytesMax = request.limits().requestBytes();
                     throw Problem.of(
                             ProblemType.BODY_TOO_LARGE,
-                            "A line must have at most " + request.limits().requestBytes() + " bytes.");
+                            "A line must have at most " + bytesMax + " bytes"
+                                    + request.limits().endOfSizeRefusal(bytesMax));
                 }
                 if (BulkLine.isBlank(lines.bytes(), lines.start(), lines.length())) {
                     line.pass();

@@ -91,7 +91,7 @@ public final class Trail {
         if (!log.hasRoom()) {
             throw Problem.of(
                     ProblemType.AUDIT_LOG_FULL,
-                    "The node cannot write its audit log, and must not do what is not in it. Nothing was done.");
+                    "The node cannot write its audit log, and the setting audit.when-full is refuse. Nothing was done.");
         }
     }
 

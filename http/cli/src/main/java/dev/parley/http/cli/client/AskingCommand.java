@@ -1,11 +1,11 @@
 package dev.parley.http.cli.client;
 
-import dev.parley.http.cli.output.WaitNotice;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
 import dev.parley.http.cli.output.PrintingCommand;
+import dev.parley.http.cli.output.WaitNotice;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -67,19 +67,20 @@ public abstract class AskingCommand extends PrintingCommand {
         String at = from > 0 ? "&from=" + from : "";
         long left = count;
         try (var notice = WaitNotice.start(terminal, "changes; Ctrl-C stops watching")) {
-        while (left > 0) {
-            JsonNode page = ask("GET", path + "&prev&wait=30s" + at, new byte[0], Map.of("Accept", "application/json"))
-                    .json();
-            List<JsonNode> events =
-                    page.path("events").valueStream().limit(left).toList();
-            if (!events.isEmpty()) {
-                notice.close();
+            while (left > 0) {
+                JsonNode page = ask(
+                                "GET", path + "&prev&wait=30s" + at, new byte[0], Map.of("Accept", "application/json"))
+                        .json();
+                List<JsonNode> events =
+                        page.path("events").valueStream().limit(left).toList();
+                if (!events.isEmpty()) {
+                    notice.close();
+                }
+                print(events, changes);
+                terminal.out().flush();
+                left -= events.size();
+                at = "&from=" + page.path("next").asLong();
             }
-            print(events, changes);
-            terminal.out().flush();
-            left -= events.size();
-            at = "&from=" + page.path("next").asLong();
-        }
         }
     }
 

@@ -1,11 +1,8 @@
 package dev.parley.http.cli.client;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.coordination.json.ExactNumbers;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.http.cli.console.CommandFailure;

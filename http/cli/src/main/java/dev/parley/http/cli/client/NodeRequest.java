@@ -1,22 +1,22 @@
 package dev.parley.http.cli.client;
 
-import java.net.SocketException;
-import java.util.Arrays;
-import java.util.function.Function;
-import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.output.WaitNotice;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.WaitNotice;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -120,7 +120,12 @@ public record NodeRequest(
                 + " did not serve either";
     }
 
-    private <T> T exchange(NodeUrl node, HttpURLConnection connection, Function<String, WaitNotice> notices, Reader<T> reader, Refused refused) {
+    private <T> T exchange(
+            NodeUrl node,
+            HttpURLConnection connection,
+            Function<String, WaitNotice> notices,
+            Reader<T> reader,
+            Refused refused) {
         try {
             int status;
             String response = node + " to respond to " + method + " " + path.split("\\?", 2)[0];
@@ -196,11 +201,14 @@ public record NodeRequest(
                 "no TLS connection to " + node + " (" + noTls.getMessage()
                         + "); PARLEY_CA_FILE names the authority of its"
                         + " certificate, and a node without one speaks plain http://";
-            case SocketTimeoutException timeout when node.isTls() && isAfterConnect(timeout) ->
+            case SocketTimeoutException timeout
+            when node.isTls() && isAfterConnect(timeout) ->
                 "no TLS connection to " + node + " (the handshake timed out); the port accepts connections, so the node"
                         + " may be overloaded or paused";
-            case SocketException broken when node.isTls() && isAfterConnect(broken) ->
-                "no TLS connection to " + node + " (the connection was closed during the handshake); check the node's log";
+            case SocketException broken
+            when node.isTls() && isAfterConnect(broken) ->
+                "no TLS connection to " + node
+                        + " (the connection was closed during the handshake); check the node's log";
             default -> "no node answers at " + node + "; start one with parley dev, or name one with --endpoint";
         };
     }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.run;
 
-import java.util.stream.Collectors;
-import dev.parley.http.cli.output.WaitNotice;
 import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
@@ -9,10 +7,12 @@ import dev.parley.http.cli.client.NodeUrl;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.WaitNotice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
@@ -45,7 +45,10 @@ final class ConfigNodes {
 
     /** Only the first read keeps the user waiting. The requests themselves are silent, because the program shares the terminal. */
     WaitNotice firstReadNotice() {
-        return WaitNotice.start(user, "the configuration from " + nodes.stream().map(NodeUrl::toString).collect(Collectors.joining(", ")));
+        return WaitNotice.start(
+                user,
+                "the configuration from "
+                        + nodes.stream().map(NodeUrl::toString).collect(Collectors.joining(", ")));
     }
 
     int count() {

@@ -92,11 +92,11 @@ final class RunLoop implements AutoCloseable {
 
     @SuppressWarnings("try") // a notice only has to be closed
     private void awaitFirstRead() throws InterruptedException {
-try (var notice = nodes.firstReadNotice()) {
-        if (!wakeups.await(this::isStartDecided, ConfigFeed.START_TIMEOUT) && !hasCachedConfig) {
-            // There is nothing else to start from, so a slow node gets the time that its request allows.
-            wakeups.await(() -> isStartDecided() || feed.haveAllNodesFailed(), Wakeups.FOREVER);
-        }
+        try (var notice = nodes.firstReadNotice()) {
+            if (!wakeups.await(this::isStartDecided, ConfigFeed.START_TIMEOUT) && !hasCachedConfig) {
+                // There is nothing else to start from, so a slow node gets the time that its request allows.
+                wakeups.await(() -> isStartDecided() || feed.haveAllNodesFailed(), Wakeups.FOREVER);
+            }
         }
         if (runner.isOver()) {
             return;
