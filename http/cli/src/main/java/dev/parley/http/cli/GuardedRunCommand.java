@@ -6,7 +6,7 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.lease.HeldLease;
+import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.lock.LockAcquisition;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,7 +64,7 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
     @Override
     public void run() {
         JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, "");
-        var lease = new HeldLease(endpoint, terminal, grant.path("lease").asText(), acquisition.ttl());
+        var lease = new LeaseKeeper(endpoint, terminal, grant.path("lease").asText(), acquisition.ttl());
         String fence = (limit == null ? "" : "semaphore/") + name + ":"
                 + grant.path("token").asText();
         var released = new CountDownLatch(1);
@@ -77,7 +77,7 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
     }
 
     /** @param released counted down when nothing is left to be done after the program */
-    private int runProgram(HeldLease lease, String fence, CountDownLatch released) {
+    private int runProgram(LeaseKeeper lease, String fence, CountDownLatch released) {
         lease.renewGrant(fence);
         Process running = start(fence);
         // A signal to this process ends the program first, and the lock after it.

@@ -17,7 +17,7 @@ import dev.parley.http.cli.keys.KeyLoadCommand;
 import dev.parley.http.cli.keys.KeyRestoreCommand;
 import dev.parley.http.cli.keys.KeyValueLines;
 import dev.parley.http.cli.keys.TxnCommand;
-import dev.parley.http.cli.lease.HeldLease;
+import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.output.ColumnListing;
 import dev.parley.http.cli.output.Listing;
 import dev.parley.http.cli.request.PagedListing;
@@ -197,7 +197,7 @@ final class KvCommands {
             if (keepAlive && ttl.isEmpty()) {
                 throw new CommandFailure(ExitCode.USAGE, "--keep-alive needs --ttl");
             }
-            Duration life = keepAlive ? HeldLease.duration("--ttl", ttl) : Duration.ZERO;
+            Duration life = keepAlive ? LeaseKeeper.duration("--ttl", ttl) : Duration.ZERO;
             String query = (ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl))
                     + (lease.isEmpty() ? "" : "?lease=" + Endpoint.encode(lease));
             var answer = ask("PUT", path(key) + query, content(spec, 1, value), headers);
@@ -205,7 +205,7 @@ final class KvCommands {
                 print(answer, revision(answer));
                 return;
             }
-            var held = new HeldLease(
+            var held = new LeaseKeeper(
                     endpoint, terminal, answer.json().path("lease").asText(), life);
             held.revokeAfter(() -> {
                 print(answer, revision(answer));

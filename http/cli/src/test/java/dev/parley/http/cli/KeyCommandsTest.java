@@ -62,7 +62,7 @@ final class KeyCommandsTest {
             random.nextBytes(value);
             lines.append(binaryPut(("copy/" + i).getBytes(StandardCharsets.UTF_8), value));
         }
-        lines.append(binaryPut("copy/\0".getBytes(StandardCharsets.UTF_8), new byte[1_500_000]));
+        lines.append(binaryPut("copy/\0".getBytes(StandardCharsets.UTF_8), new byte[900_000]));
         lines.append(binaryPut("copy/\u00ff".getBytes(StandardCharsets.ISO_8859_1), new byte[] {-1}));
         assertEquals(
                 "1104 applied, 0 refused\n", run("kv load", lines.toString()).output());

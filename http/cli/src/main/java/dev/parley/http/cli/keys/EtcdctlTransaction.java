@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  */
 final class EtcdctlTransaction {
     private static final List<String> SECTIONS = List.of("compare", "success", "failure");
-    private static final Pattern COMPARISON = Pattern.compile("(\\w+)\\s*\\((.*?[\"'])\\s*\\)\\s*(!=|=|<|>)(.*)");
+    private static final Pattern COMPARISON = Pattern.compile(
+            "(\\w+)\\s*\\(\\s*(\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+')\\s*\\)\\s*(!=|=|<|>)(.*)", Pattern.DOTALL);
     private static final Pattern WORD =
             Pattern.compile("\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|'([^']*+)'|([^\\s\"']\\S*+))(?=\\s|$)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");

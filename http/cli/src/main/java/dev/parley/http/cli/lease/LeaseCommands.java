@@ -83,7 +83,7 @@ public final class LeaseCommands extends CommandGroup {
 
         @Override
         public void run() {
-            print(get(HeldLease.path(id)));
+            print(get(LeaseKeeper.path(id)));
         }
     }
 
@@ -104,11 +104,11 @@ public final class LeaseCommands extends CommandGroup {
 
         @Override
         public void run() {
-            NodeAnswer lease = ask("POST", HeldLease.path(id) + ":keepalive", new byte[0], Map.of());
+            NodeAnswer lease = ask("POST", LeaseKeeper.path(id) + ":keepalive", new byte[0], Map.of());
             String ttl = lease.json().path("ttl").asText();
             print(lease, "renewed " + id + " for " + ttl);
             if (!once) {
-                new HeldLease(endpoint, terminal, id, HeldLease.duration("the lease's ttl", ttl)).keepAlive();
+                new LeaseKeeper(endpoint, terminal, id, LeaseKeeper.duration("the lease's ttl", ttl)).keepAlive();
             }
         }
     }
@@ -124,7 +124,7 @@ public final class LeaseCommands extends CommandGroup {
 
         @Override
         public void run() {
-            delete(HeldLease.path(id));
+            delete(LeaseKeeper.path(id));
             print(Endpoint.JSON.createObjectNode().put("revoked", id), "revoked " + id);
         }
     }

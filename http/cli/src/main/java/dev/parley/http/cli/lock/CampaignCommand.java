@@ -8,7 +8,7 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.lease.HeldLease;
+import dev.parley.http.cli.lease.LeaseKeeper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,14 +59,14 @@ final class CampaignCommand extends AskingCommand {
                 .put("value", value);
         JsonNode grant = acquisition.acquire(endpoint, terminal, "election", name, request, lease);
         if (lease.isEmpty()) {
-            var held = new HeldLease(endpoint, terminal, grant.path("lease").asText(), acquisition.ttl());
+            var held = new LeaseKeeper(endpoint, terminal, grant.path("lease").asText(), acquisition.ttl());
             held.revokeAfter(() -> lead(grant, held));
         } else {
             print(grant, grant.path("token").asText());
         }
     }
 
-    private void lead(JsonNode grant, HeldLease held) {
+    private void lead(JsonNode grant, LeaseKeeper held) {
         String token = grant.path("token").asText();
         held.renewGrant("election/" + name + ":" + token);
         print(grant, token);

@@ -9,7 +9,8 @@ import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.HostName;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.lease.HeldLease;
+import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.output.WaitNotice;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public final class LockAcquisition {
     }
 
     public Duration ttl() {
-        Duration parsed = HeldLease.duration("--ttl", ttl.isEmpty() ? "30s" : ttl);
+        Duration parsed = LeaseKeeper.duration("--ttl", ttl.isEmpty() ? "30s" : ttl);
         if (parsed.toSeconds() < 10 || parsed.toHours() > 24) {
             throw new CommandFailure(ExitCode.USAGE, "--ttl must be from 10s to 24h, was " + ttl);
         }
@@ -65,6 +66,7 @@ public final class LockAcquisition {
     }
 
     /** @param kind lock, semaphore or election */
+    @SuppressWarnings("try") // The notice only needs to be closed.
     JsonNode acquire(Endpoint endpoint, Terminal terminal, String kind, String name, ObjectNode request, String lease) {
         if (lease.isEmpty()) {
             request.put("ttl", ttl().toMillis() + "ms");
@@ -73,7 +75,7 @@ public final class LockAcquisition {
         } else {
             throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease exclude each other");
         }
-        Duration timeout = wait.isEmpty() ? FOREVER : HeldLease.duration("--wait", wait);
+        Duration timeout = wait.isEmpty() ? FOREVER : LeaseKeeper.duration("--wait", wait);
         String path = "/v1/" + kind + "s/" + Endpoint.encodeName(name);
         long began = System.nanoTime();
         while (true) {
@@ -81,7 +83,7 @@ public final class LockAcquisition {
             Duration round = left.isNegative() ? Duration.ZERO : left.compareTo(ROUND) < 0 ? left : ROUND;
             byte[] body =
                     request.put("wait", round.toMillis() + "ms").toString().getBytes(StandardCharsets.UTF_8);
-            try {
+            try (var notice = WaitNotice.start(terminal, "the " + kind + " " + name)) {
                 return endpoint.ask(terminal, "POST", path, body, AskingCommand.JSON, round.plus(RESPONSE_TIMEOUT))
                         .json();
             } catch (CommandFailure refused) {

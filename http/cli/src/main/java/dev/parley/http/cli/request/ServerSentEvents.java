@@ -39,7 +39,7 @@ public final class ServerSentEvents {
             terminal.requireWritten();
         };
         new NodeRequest(endpoint.nodes(terminal), "GET", path, new byte[0], headers)
-                .send(response -> read(response.getInputStream(), count, printer), Endpoint::refused)
+                .send(terminal, response -> read(response.getInputStream(), count, printer), Endpoint::refused)
                 .ifPresent(cause -> {
                     throw new CommandFailure(ExitCode.UNAVAILABLE, "the stream ended because " + cause);
                 });

@@ -8,8 +8,8 @@ import dev.parley.http.node.config.Units;
 import java.time.Duration;
 import java.util.Map;
 
-/** A lease that this process keeps alive. */
-public final class HeldLease {
+/** Keeps a lease alive on behalf of a command. */
+public final class LeaseKeeper {
     private static final Duration RENEWAL_TIMEOUT_MIN = Duration.ofSeconds(1);
 
     private final Endpoint endpoint;
@@ -20,7 +20,7 @@ public final class HeldLease {
     /** A reading of System.nanoTime() at which a quarter of the TTL is left, for the holder to stop its work in. */
     private long safeUntil = System.nanoTime();
 
-    public HeldLease(Endpoint endpoint, Terminal terminal, String id, Duration ttl) {
+    public LeaseKeeper(Endpoint endpoint, Terminal terminal, String id, Duration ttl) {
         this.endpoint = endpoint;
         this.terminal = terminal;
         this.id = id;
