@@ -692,6 +692,26 @@ schemas:
   Refusals:
     refusals: The requests that this node would have refused
     without_user: The processes and hooks that belong to no user, and stop working under enforcement
+  AuditEntry:
+    "n": The number of the line in its file
+    time: When the request was answered
+    node: The node that answered the request
+    user: The user who made the request, or empty if the request named none
+    address: The address of the client, or of the proxy in front of it
+    method: The HTTP method
+    route: The route, or the name of a call of the etcd API
+    objects: Up to 10 permissions that the request needed, such as write key orders/7
+    more: True if the request needed more permissions than are listed
+    status: The status of the response, or 499 if the client did not wait for it
+    revision: The revision that the response reflects, or 0
+    request_id: The id of the request
+    dropped: Present in place of a request's fields; how many entries the node could not write
+    crc: The checksum of the line
+  AuditPage:
+    entries: The entries, newest first
+    damaged: How many lines were skipped because their checksum is wrong
+    more: True if older lines remain to be searched, which can also be the case when this page is empty
+    next: Send this as the parameter before to continue the search
   Access:
     mode: off, observe or enforce
     user: The caller; empty if there is none

@@ -351,6 +351,10 @@ access:
     {id: listRefusals, does: List the requests that this node would have refused, 200: Refusals}
   DELETE /v1/access/report:
     {id: forgetRefusals, does: Clear the list of requests that this node would have refused, 204: none}
+  GET /v1/audit:
+    {id: searchAuditLog, does: "Search this node's audit log, newest entry first", ask: "/v1/audit?refused=true&limit=10", query: [audit], 200: AuditPage}
+  GET /v1/members/<id>/audit:
+    {id: searchMemberAuditLog, does: "Search a member's audit log, newest entry first", ask: "/v1/members/n1/audit?user=ann", query: [audit], 200: AuditPage}
   GET /v1/access:
     {id: getAccess, does: Show the mode of access control and the caller, query: [read], 200: Access}
   DELETE /v1/access/users/<name>:

@@ -22,6 +22,7 @@ lists:
   range: [prefix, start, end]
   page: [limit, after]
   change: [quorum, applied, timeout]
+  audit: [user, text, refused, until, before, limit]
 
 parameters:
   acks: [text, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
@@ -61,6 +62,7 @@ parameters:
   prev: [boolean, "Include the previous value"]
   profiles: [text, "Up to 8 profiles, separated by commas; later ones win (default: default)"]
   quorum: [text, "How many members must accept the change: majority (default), all or a number"]
+  refused: [boolean, "Return only requests that were answered with 401 or 403"]
   relative: [boolean, "Leave out the prefix, and spell out lists and objects in properties and env"]
   reverse: [boolean, "List in descending order"]
   revision: [integer, "Read the state as of this revision"]
@@ -71,9 +73,11 @@ parameters:
   state: [text, "Return only processes in this state"]
   status: [text, "Return only reports with this status"]
   tag: [text, "Return only processes with this tag"]
+  text: [text, "Return only entries whose method, route, objects, address or request id contain this text, in upper or lower case"]
   timeout: [duration, "How long the request may wait, up to 60s (default 5s)"]
   to: [integer, "The revision to end at"]
   ttl: [duration, "The time to live"]
+  until: [time, "Return only entries up to this time"]
   user: [text, The name of a user]
   wait: [duration, "How long a long poll waits, 0s to 5m (default 30s)"]
 
@@ -280,5 +284,7 @@ schemas:
   Refusal: {user: text, missing: text, times: integer}
   WithoutUser: {kind: text, name: text}
   Refusals: {refusals: [Refusal], without_user: [WithoutUser]}
+  AuditEntry: {"n": integer, time: time, node: text, (user): text, (address): text, (method): text, (route): text, (objects): [text], (more): boolean, (status): integer, (revision): integer, (request_id): text, (dropped): integer, crc: text}
+  AuditPage: {entries: [AuditEntry], damaged: integer, more: boolean, next: text or null}
   Access: {mode: text, user: text}
   AccessMode: {mode: text}

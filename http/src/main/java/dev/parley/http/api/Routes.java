@@ -12,6 +12,7 @@ import dev.parley.http.api.access.AccessResource;
 import dev.parley.http.api.access.TicketResource;
 import dev.parley.http.api.access.TokenResource;
 import dev.parley.http.api.cluster.DiskReport;
+import dev.parley.http.api.cluster.AuditResource;
 import dev.parley.http.api.cluster.EventsResource;
 import dev.parley.http.api.cluster.HookResource;
 import dev.parley.http.api.cluster.InternalResource;
@@ -123,7 +124,8 @@ public final class Routes implements Protocol {
         var memberResource = new MemberResource(node.facts(), members, board, nanos);
         var scrub = new ScrubResource(node.checkpoints());
         var load = new LoadResource(config.node(), meters, node.facts());
-        List<Route> ofThisNode = Stream.of(memberResource, scrub, load)
+        var audit = new AuditResource(access.auditLog());
+        List<Route> ofThisNode = Stream.of(memberResource, scrub, load, audit)
                 .flatMap(resource -> resource.routes().stream())
                 .toList();
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
@@ -163,6 +165,7 @@ public final class Routes implements Protocol {
                 new AccessResource(access),
                 new TokenResource(config.cluster(), node.environment()),
                 new TicketResource(access),
+                audit,
                 new HookResource(config.hookHosts()),
                 // Before the members: :drain stands behind a member's name.
                 new OtherNodeResource(

@@ -8,6 +8,7 @@ import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -223,11 +224,44 @@ final class AuditFiles implements AutoCloseable {
     }
 
     private void putAside(Path file) throws IOException {
+        Files.move(file, directory.resolve(String.format(Locale.ROOT, "audit-%06d.log", numberOf(file))));
+    }
+
+    /** The number in the name of a full file, or the number that the current file will get. */
+    private int numberOf(Path file) throws IOException {
+        if (!file.endsWith(CURRENT)) {
+            return Integer.parseInt(file.getFileName().toString().replaceAll("\\D", ""));
+        }
         List<Path> full = full(directory);
-        int last = full.isEmpty()
-                ? 0
-                : Integer.parseInt(full.getLast().getFileName().toString().replaceAll("\\D", ""));
-        Files.move(file, directory.resolve(String.format(Locale.ROOT, "audit-%06d.log", last + 1)));
+        return full.isEmpty() ? 1 : numberOf(full.getLast()) + 1;
+    }
+
+    /** Consecutive bytes of one file. */
+    record Block(AuditPage.Cursor start, byte[] bytes) {}
+
+    /**
+     * Reads the bytes that precede a cursor. Holding the lock keeps the files from being rotated, and a line from being half written.
+     *
+     * @return at least one byte, or empty if the log has nothing before the cursor
+     */
+    synchronized Optional<Block> readBefore(AuditPage.Cursor cursor, int lengthMax) throws IOException {
+        if (Files.notExists(directory)) {
+            return Optional.empty();
+        }
+        for (Path file : in(directory).reversed()) {
+            int number = numberOf(file);
+            long end = number == cursor.file() ? Math.min(cursor.offset(), Files.size(file)) : Files.size(file);
+            if (number <= cursor.file() && end > 0) {
+                byte[] bytes = new byte[(int) Math.min(end, lengthMax)];
+                long start = end - bytes.length;
+                try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+                    in.seek(start);
+                    in.readFully(bytes);
+                }
+                return Optional.of(new Block(new AuditPage.Cursor(number, start), bytes));
+            }
+        }
+        return Optional.empty();
     }
 
     private AuditRoot rootOf(Open open) {

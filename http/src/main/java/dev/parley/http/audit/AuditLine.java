@@ -34,7 +34,7 @@ final class AuditLine {
     private static final int CRC_BYTES = CRC.length + 8 + 2;
 
     /** No line that a node writes is longer. */
-    private static final int BYTES_MAX = 1 << 20;
+    static final int BYTES_MAX = 1 << 20;
 
     private AuditLine() {}
 
@@ -109,7 +109,8 @@ final class AuditLine {
         }
     }
 
-    private static byte[] plain(byte[] line, boolean isFirst) {
+    /** The line without a carriage return, and without the byte order mark of a first line. */
+    static byte[] plain(byte[] line, boolean isFirst) {
         boolean marked = isFirst
                 && line.length >= 3
                 && line[0] == (byte) 0xEF

@@ -1,5 +1,7 @@
 package dev.parley.http.audit;
 
+import java.io.IOException;
+
 /** Where requests are written down. Any thread. */
 public interface AuditLog {
     /** Keeps nothing. */
@@ -38,6 +40,11 @@ public interface AuditLog {
         public long dropped() {
             return 0;
         }
+
+        @Override
+        public AuditPage search(AuditQuery query) {
+            return AuditPage.EMPTY;
+        }
     };
 
     /** Whose log it is. */
@@ -60,4 +67,7 @@ public interface AuditLog {
 
     /** How many entries were lost since the start. */
     long dropped();
+
+    /** Returns the newest entries that the query selects. Waits for the disk. */
+    AuditPage search(AuditQuery query) throws IOException;
 }

@@ -173,6 +173,14 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
         return dropped.get();
     }
 
+    @Override
+    public AuditPage search(AuditQuery query) throws IOException {
+        if (query.before().isEmpty()) {
+            flush(); // so that users find the request that they have just made
+        }
+        return AuditSearch.run(files, query);
+    }
+
     /** See {@link AuditFiles#sync}. */
     Optional<AuditRoot> sync() throws IOException {
         return files.sync();

@@ -32,6 +32,7 @@ final class FuzzRequests {
             "/v1/members",
             "/v1/members/",
             "/v1/status",
+            "/v1/audit",
             "/v1/openapi.json",
             "/v1/config-apps",
             "/v1/config-apps/",

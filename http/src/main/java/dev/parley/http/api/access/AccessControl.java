@@ -94,6 +94,10 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         };
     }
 
+    public AuditLog auditLog() {
+        return audit;
+    }
+
     /** Whether an answer waits until the disk has its line of the audit log. */
     public boolean isAuditWaitedFor() {
         return audit.isWaitedFor();

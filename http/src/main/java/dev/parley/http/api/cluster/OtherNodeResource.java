@@ -1,5 +1,7 @@
 package dev.parley.http.api.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.parley.coordination.OnDemandClient;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
@@ -22,11 +24,13 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * What concerns one node, from whichever node is asked: {@code /v1/members/<id>/load} and the like. Browsers often reach only one
@@ -35,6 +39,7 @@ import java.util.List;
 public final class OtherNodeResource implements Resource {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
+    private static final Pattern UNESCAPED = Pattern.compile("[^\\w%&=+.-]+");
 
     private final Replica replica;
     private final String self;
@@ -64,18 +69,32 @@ public final class OtherNodeResource implements Resource {
                 Route.local("/v1/members/<id>/scrub", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get(ctx -> answer(ctx, "/v1/scrub"))
                         .post(ctx -> answer(ctx, "/v1/scrub")),
+                Route.local("/v1/members/<id>/audit", AuditResource.RIGHTS, AuditClass.ACCESS)
+                        .get(ctx -> answer(ctx, "/v1/audit", AuditResource.PARAMETERS)),
                 Route.local("/v1/members/<id>:drain", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .post(ctx -> answer(ctx, "/v1/members/self:drain")));
     }
 
     private Answer answer(Context ctx, String path) {
+        return answer(ctx, path, List.of());
+    }
+
+    /** @param parameters the query parameters that are passed on */
+    private Answer answer(Context ctx, String path, List<String> parameters) {
         ApiRequest request = ApiRequest.of(ctx);
-        request.params(List.of());
+        request.params(parameters);
         String node = ResourceNames.ofPath(ctx.pathParam("id"));
         if (node.equals(self)) {
             return handler(request.method(), path).handle(ctx);
         }
-        return ask(request, node, urlOf(node) + path);
+        return ask(request, node, urlOf(node) + path + escaped(request.query()));
+    }
+
+    /** Clients send characters such as {@code |} as they are, but {@link URI} accepts them only when they are percent-encoded. */
+    private static String escaped(String query) {
+        return query.isEmpty()
+                ? ""
+                : "?" + UNESCAPED.matcher(query).replaceAll(found -> URLEncoder.encode(found.group(), UTF_8));
     }
 
     private Route.Handler handler(String method, String path) {

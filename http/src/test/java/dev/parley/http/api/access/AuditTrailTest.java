@@ -155,6 +155,24 @@ final class AuditTrailTest {
     }
 
     @Test
+    void theLogIsSearchedOverHttp() {
+        try (AuditWriter audit = writer(Optional.empty(), WhenFull.DROP);
+                EnforcedServer enforced = new EnforcedServer(EnforcedServer.leading(TestServer.start(audit)))) {
+            HttpReply refused = enforced.server().get("/v1/audit", enforced.user("orders", "read key *"));
+            assertEquals("read access *", refused.json().path("missing").asText());
+            awaitLine("\"user\":\"orders\"", "\"status\":403");
+
+            var page = enforced.done("GET /v1/members/n1/audit?user=orders&refused&text=AUDIT&limit=1");
+            assertEquals("/v1/audit", page.at("/entries/0/route").asText());
+            var older = enforced.done("GET /v1/audit?user=orders&before=" + page.path("next").asText());
+            assertEquals("{\"entries\":[],\"damaged\":0,\"more\":false,\"next\":null}", older.toString());
+            for (String query : List.of("until=yesterday", "before=7", "limit=0")) {
+                assertEquals(400, enforced.send("GET /v1/audit?" + query, enforced.root()).status(), query);
+            }
+        }
+    }
+
+    @Test
     void aSnapshotOfTheEtcdApiIsWrittenDownWithOrWithoutAMessage() throws Exception {
         String rpc = "etcdserverpb.Maintenance/Snapshot";
         String route = "\"route\":\"/" + rpc + "\"";

@@ -29,6 +29,8 @@ final class OtherNodeResourceTest {
             {"node":"n2","table_bytes":1,"until":"2026-03-01T12:00:00Z","interval_seconds":60,"requests":[],"latency_micros":[],
              "revisions":[],"log_bytes":[],"heap_bytes":[]}\
             """,
+            "/v1/audit",
+            "{\"entries\":[],\"damaged\":0,\"more\":false,\"next\":null}",
             "/v1/scrub",
             "{\"running\":true,\"files\":0,\"bytes\":0,\"damaged\":[],\"digest\":null}");
 
@@ -60,6 +62,8 @@ final class OtherNodeResourceTest {
             server.get("/v1/members/n2/load");
             server.post("/v1/members/n2/scrub", "");
             assertEquals(List.of("POST /v1/members/self:drain", "GET /v1/load", "POST /v1/scrub"), asked);
+            assertEquals(200, server.get("/v1/members/n2/audit?text=a|b%20c&refused").status());
+            assertEquals("GET /v1/audit?text=a%7Cb%20c&refused", asked.getLast());
 
             assertEquals("no-such-member", server.get("/v1/members/n3/load").problem());
             assertEquals("malformed-path", server.get("/v1/members/%2E/load").problem());

@@ -1,0 +1,48 @@
+package dev.parley.http.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Selects entries of a node's audit log.
+ *
+ * @param user the user who made the request; empty for any user
+ * @param text must occur in the method, route, objects, address or request id, in upper or lower case
+ * @param onlyRefused whether to select only requests that were answered with 401 or 403
+ * @param until the time of the newest entry to select
+ * @param before where an earlier page ended
+ */
+public record AuditQuery(
+        Optional<String> user,
+        String text,
+        boolean onlyRefused,
+        Optional<Instant> until,
+        Optional<AuditPage.Cursor> before,
+        int limit) {
+
+    boolean selects(JsonNode line) {
+        if (until.isPresent() && Instant.parse(line.path("time").asText()).isAfter(until.get())) {
+            return false;
+        }
+        if (line.has("dropped")) {
+            return true; // any of the lost entries might have matched
+        }
+        int status = line.path("status").asInt();
+        return line.has("status")
+                && (!onlyRefused || status == 401 || status == 403)
+                && user.map(line.path("user").asText()::equals).orElse(true)
+                && mentionsText(line);
+    }
+
+    private boolean mentionsText(JsonNode line) {
+        String wanted = text.toLowerCase(Locale.ROOT);
+        Stream.Builder<JsonNode> fields = Stream.builder();
+        Stream.of("method", "route", "address", "request_id").map(line::path).forEach(fields);
+        line.path("objects").forEach(fields);
+        return fields.build()
+                .anyMatch(field -> field.asText().toLowerCase(Locale.ROOT).contains(wanted));
+    }
+}

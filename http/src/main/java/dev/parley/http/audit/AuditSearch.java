@@ -1,0 +1,96 @@
+package dev.parley.http.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.parley.http.audit.AuditPage.Cursor;
+import java.io.IOException;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads one page of the audit log, from the newest line backwards. A page examines a bounded part of the log, so a selective query can
+ * return few entries or none, together with a cursor to continue from.
+ */
+final class AuditSearch {
+    /** Large enough for the longest line. */
+    private static final int BLOCK_BYTES = AuditLine.BYTES_MAX;
+
+    private static final int BLOCKS_MAX = 8;
+    private static final int PAGE_BYTES_MAX = 1 << 20;
+    private static final ObjectReader JSON = new JsonMapper().reader();
+
+    private final AuditQuery query;
+    private final List<String> found = new ArrayList<>();
+    private int foundBytes;
+    private int damaged;
+
+    private AuditSearch(AuditQuery query) {
+        this.query = query;
+    }
+
+    static AuditPage run(AuditFiles files, AuditQuery query) throws IOException {
+        AuditSearch search = new AuditSearch(query);
+        Cursor cursor = query.before().orElse(new Cursor(Integer.MAX_VALUE, 0));
+        for (int blocks = 0; blocks < BLOCKS_MAX && !search.isFull(); blocks++) {
+            Optional<AuditFiles.Block> block = files.readBefore(cursor, BLOCK_BYTES);
+            if (block.isEmpty()) {
+                return search.page(Optional.empty());
+            }
+            cursor = search.scan(block.get());
+        }
+        return search.page(Optional.of(cursor));
+    }
+
+    private AuditPage page(Optional<Cursor> next) {
+        return new AuditPage(List.copyOf(found), damaged, next);
+    }
+
+    private boolean isFull() {
+        return found.size() >= query.limit() || foundBytes >= PAGE_BYTES_MAX;
+    }
+
+    /** @return the start of the oldest line that was examined */
+    private Cursor scan(AuditFiles.Block block) {
+        byte[] bytes = block.bytes();
+        long offset = block.start().offset();
+        int end = bytes.length;
+        while (end > 0 && !isFull()) {
+            int textEnd = bytes[end - 1] == '\n' ? end - 1 : end;
+            int start = textEnd;
+            while (start > 0 && bytes[start - 1] != '\n') {
+                start--;
+            }
+            if (start == 0 && offset > 0 && end < bytes.length) {
+                break; // this line begins before the block, so the next block has all of it
+            }
+            examine(AuditLine.plain(Arrays.copyOfRange(bytes, start, textEnd), offset + start == 0));
+            end = start;
+        }
+        return new Cursor(block.start().file(), offset + end);
+    }
+
+    private void examine(byte[] line) {
+        if (line.length == 0) {
+            return;
+        }
+        if (AuditLine.frame(line).isEmpty()) {
+            damaged++;
+            return;
+        }
+        String text = new String(line, UTF_8);
+        try {
+            if (query.selects(JSON.readTree(text))) {
+                found.add(text);
+                foundBytes += line.length;
+            }
+        } catch (JacksonException | DateTimeParseException notWrittenByNode) {
+            damaged++;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.parley.http.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.audit.AuditPage.Cursor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class AuditSearchTest {
+    @TempDir
+    Path directory;
+
+    private AuditFiles files(long bytesMax) {
+        return new AuditFiles(directory.resolve("audit"), "n1", bytesMax, () -> "file", () -> 0);
+    }
+
+    /** The id is the request's time and revision too. */
+    private static AuditEntry request(long id, String user, String object, int status) {
+        return new AuditEntry.Answered(id, user, "10.0.0.7", "PUT", "/v1/kv/<key>", List.of(object), false, status, id, "r");
+    }
+
+    private static AuditQuery containing(String text, Optional<Cursor> before, int limit) {
+        return new AuditQuery(Optional.empty(), text, false, Optional.empty(), before, limit);
+    }
+
+    private static List<Long> ids(AuditPage page) {
+        return page.lines().stream()
+                .map(line -> Long.valueOf(line.replaceAll(".*\"(?:revision|dropped)\":(\\d+).*", "$1")))
+                .toList();
+    }
+
+    @Test
+    void pagesReturnEveryEntryOnceWhileTheLogGrowsAndRotates() throws IOException {
+        Random random = new Random(1);
+        try (AuditFiles files = files(1_500_000)) {
+            for (long id = 1; id <= 400; id++) {
+                files.append(List.of(request(id, "ann", "x".repeat(random.nextInt(20_000)), 200)));
+            }
+            List<Long> found = new ArrayList<>();
+            Optional<Cursor> next = Optional.empty();
+            do {
+                AuditPage page = AuditSearch.run(files, containing("", next, 1 + random.nextInt(150)));
+                assertEquals(0, page.damaged());
+                found.addAll(ids(page));
+                next = page.next();
+                files.append(List.of(request(999, "ann", "x".repeat(500_000), 200)));
+            } while (next.isPresent());
+            assertEquals(LongStream.rangeClosed(1, 400).boxed().toList().reversed(), found);
+        }
+    }
+
+    @Test
+    void aPageExaminesOnlyPartOfALargeLog() throws IOException {
+        try (AuditFiles files = files(AuditFiles.BYTES_MAX)) {
+            files.append(List.of(request(1, "ann", "needle", 200)));
+            for (int i = 0; i < 20; i++) {
+                files.append(List.of(request(2, "ann", "x".repeat(500_000), 200)));
+            }
+            AuditPage first = AuditSearch.run(files, containing("needle", Optional.empty(), 10));
+            assertEquals(List.of(), ids(first));
+            assertTrue(first.next().isPresent());
+            assertEquals(List.of(1L), ids(AuditSearch.run(files, containing("needle", first.next(), 10))));
+        }
+    }
+
+    @Test
+    void filtersNeverHideThatEntriesWereLostOrChanged() throws IOException {
+        try (AuditFiles files = files(AuditFiles.BYTES_MAX)) {
+            assertEquals(AuditPage.EMPTY, AuditSearch.run(files, containing("", Optional.empty(), 10)));
+            files.append(List.of(
+                    request(1, "ann", "write key Orders/1", 403),
+                    new AuditEntry.Dropped(2, 2),
+                    request(3, "bob", "write key orders/1", 403),
+                    request(4, "ann", "write key prices/1", 403),
+                    request(5, "ann", "write key orders/1", 200),
+                    request(6, "eve", "write key orders/1", 403),
+                    request(7, "ann", "write key orders/1", 401),
+                    request(8, "ann", "write key orders/1", 403)));
+            Path log = directory.resolve("audit/audit.log");
+            Files.writeString(log, Files.readString(log).replace("eve", "ann").replace("\n", "\r\n"));
+
+            Optional<Instant> until = Optional.of(Instant.ofEpochMilli(7));
+            AuditPage page =
+                    AuditSearch.run(files, new AuditQuery(Optional.of("ann"), "ORDERS", true, until, Optional.empty(), 10));
+            assertEquals(List.of(7L, 2L, 1L), ids(page));
+            assertEquals(1, page.damaged());
+        }
+    }
+}
