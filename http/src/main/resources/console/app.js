@@ -23,9 +23,13 @@ const PAGES = [
   { name: 'keys', title: 'Keys', letter: 'k' },
   { name: 'config', title: 'Configuration', letter: 'c' },
   { name: 'coordination', title: 'Coordination', letter: 'l' },
+  { name: 'leases', title: 'Leases', letter: 'e' },
   { name: 'processes', title: 'Processes', letter: 'p' },
   { name: 'messages', title: 'Messages', letter: 'm' },
   { name: 'proof', title: 'Proof', letter: 'r' },
+  { name: 'quotas', title: 'Quotas', letter: 'q' },
+  { name: 'access', title: 'Access', letter: 'a' },
+  { name: 'audit', title: 'Audit log', letter: 'u' },
 ];
 
 const BASE = new URL('.', import.meta.url).pathname;
@@ -67,7 +71,7 @@ async function show() {
   const root = h('div', { class: `page ${name}` }, loading());
   fill(main, root);
   try {
-    if (!page) throw Object.assign(new Error(`There is no page ${name}.`), { title: 'Not found' });
+    if (!page) throw Object.assign(new Error(`The console has no page named ${name}.`), { title: 'Not found' });
     const { open } = await import(`./pages/${name}.js`);
     if (leave.signal.aborted) return;
     fill(root);
@@ -115,8 +119,8 @@ async function askWho() {
   const done = await ask({
     title: 'Sign in',
     action: 'Sign in',
-    body: [h('p.soft', 'This cluster asks who you are.'), field('User', user), field('Password', password),
-      h('p.or', 'or'), field('Token', token, 'As in an access file. It is kept until this tab is closed.')],
+    body: [h('p.soft', 'This cluster requires you to sign in.'), field('User', user), field('Password', password),
+      h('p.or', 'or'), field('Token', token, 'Paste a token or the contents of an access file. The browser keeps it until you close this tab.')],
     async act() {
       const given = token.value.trim().replace(/^(Authorization:\s*)?(Bearer\s+)?/i, '');
       if (given) await fetchRaw('/v1/access', { headers: { Authorization: `Bearer ${given}` } });
@@ -133,7 +137,7 @@ async function tokenOf(user, password) {
   try {
     return (await write('POST', '/v1/access/tokens', { body: { ttl: '12h' }, headers: { Authorization: `Basic ${basic}` } })).token;
   } catch (problem) {
-    throw problem.status === 401 ? new Error('There is no such user, or the password is another one.') : problem;
+    throw problem.status === 401 ? new Error('The user name or the password is wrong.') : problem;
   }
 }
 
@@ -162,7 +166,7 @@ async function showNode() {
     node.title = `Cluster ${status.cluster}, version ${status.version}`;
   } catch (problem) {
     const there = problem.status === 403; // the node answers, but does not tell this user of itself
-    fill(node, h('i', { class: `dot ${there ? 'good' : 'bad'}` }), h('span', there ? h('strong', problem.more.node) : problem.status ? problem.title : 'No connection, trying again'));
+    fill(node, h('i', { class: `dot ${there ? 'good' : 'bad'}` }), h('span', there ? h('strong', problem.more.node) : problem.status ? problem.title : 'Reconnecting…'));
   }
 }
 
@@ -175,8 +179,8 @@ function theme(name) {
 }
 
 function shortcuts() {
-  const rows = [['Ctrl k', 'Go to a page or a key'], ...PAGES.map(({ title, letter }) => [`g ${letter}`, `Open ${title}`]), ['/', 'Search on this page'], ['Ctrl s', 'Save and go on editing'], ['?', 'Show this list'], ['Esc', 'Close a dialog or a menu']];
-  ask({ title: 'Keyboard', action: 'Close', body: h('dl.shortcuts', rows.map(([keys, what]) => h('div', h('dt', keys.split(' ').map((key) => h('kbd', key))), h('dd', what)))) });
+  const rows = [['Ctrl k', 'Go to a page or a key'], ...PAGES.map(({ title, letter }) => [`g ${letter}`, `Open ${title}`]), ['/', 'Search on this page'], ['Ctrl s', 'Save and continue editing'], ['?', 'Show this list'], ['Esc', 'Close a dialog or a menu']];
+  ask({ title: 'Keyboard shortcuts', action: 'Done', cancellable: false, body: h('dl.shortcuts', rows.map(([keys, what]) => h('div', h('dt', keys.split(' ').map((key) => h('kbd', key))), h('dd', what)))) });
 }
 
 const goAnywhere = () => openGoto(PAGES, visit);
@@ -204,8 +208,8 @@ fill(document.getElementById('app'),
     h('button.anywhere', { type: 'button', title: 'Go to a page or a key', onclick: goAnywhere }, icon('search'), h('span', 'Go to…'), h('kbd', { 'aria-hidden': 'true' }, 'Ctrl K')),
     h('nav', { 'aria-label': 'Pages' }, [...links.values()]),
     h('footer', node, who, h('div.row',
-      choice('Colours', [['', 'As the system', 'system'], ['light', 'Light', 'sun'], ['dark', 'Dark', 'moon']], document.documentElement.dataset.theme ?? '', theme),
-      button('', shortcuts, { icon: 'keyboard', kind: 'quiet', label: 'Keyboard' })))),
+      choice('Theme', [['', 'System theme', 'system'], ['light', 'Light', 'sun'], ['dark', 'Dark', 'moon']], document.documentElement.dataset.theme ?? '', theme),
+      button('', shortcuts, { icon: 'keyboard', kind: 'quiet', label: 'Keyboard shortcuts' })))),
   main);
 repeat(5000, new AbortController().signal, showNode);
 showWho();

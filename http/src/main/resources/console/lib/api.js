@@ -7,13 +7,13 @@ const TOKEN = 'parley.token';
 /** What went wrong, as the node said it (RFC 9457) or as the browser did. `outcome` is that of a write: not-applied or unknown. */
 export class Problem extends Error {
   constructor({ status = 0, type = '', title = 'Something went wrong', detail = '', outcome = '', ...more }) {
-    super(detail || title);
+    super(status === 403 && more.missing ? `You need the permission “${more.missing}” for this. An administrator can grant it.` : detail || title);
     Object.assign(this, { status, type: type.replace('urn:parley:problem:', ''), title, detail, outcome, more });
   }
 
   /** A sentence that says whether it happened; empty for a read. */
   get happened() {
-    if (this.outcome === 'unknown') return 'It may have happened. Look before you try again.';
+    if (this.outcome === 'unknown') return 'The change may have been applied. Check before you try again.';
     return this.outcome ? 'Nothing was changed.' : '';
   }
 }
@@ -47,17 +47,19 @@ export function addressOf(path, params = {}) {
 async function send(method, path, { params, body, headers = {}, signal } = {}, again = true) {
   const changes = method !== 'GET';
   const all = new Headers(headers);
-  if (session.token && !all.has('Authorization')) all.set('Authorization', `Bearer ${session.token}`);
+  const { token } = session;
+  if (token && !all.has('Authorization')) all.set('Authorization', `Bearer ${token}`);
   let answer;
   try {
     answer = await fetch(addressOf(path, params), { method, body, headers: all, signal, cache: 'no-store' });
   } catch (failure) {
     if (signal?.aborted) throw failure;
-    throw new Problem({ title: 'The node does not answer', detail: 'The node does not answer.', outcome: changes ? 'unknown' : '' });
+    throw new Problem({ title: 'No connection', detail: 'The node did not respond.', outcome: changes ? 'unknown' : '' });
   }
   if (answer.ok) return answer;
   const problem = new Problem({ status: answer.status, title: answer.statusText, ...(await answer.json().catch(() => ({}))) });
-  if (answer.status === 401 && again && !headers.Authorization && (await signIn(problem))) {
+  // The user may have signed in while this request was under way.
+  if (answer.status === 401 && again && !headers.Authorization && (session.token !== token || (await signIn(problem)))) {
     return send(method, path, { params, body, headers, signal }, false);
   }
   throw problem;

@@ -13,7 +13,7 @@ export const COLOURS = 6;
  * @returns { node, show(times, series) }; times in milliseconds, series [{ name, values, colour }] with null where nothing is known
  */
 export function chart({ title, format, least = 1 }) {
-  const now = h('strong');
+  const now = h('span', 'Loading…');
   const plot = h('svg', { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': 'true' });
   const hair = h('div.hair', { hidden: true });
   const tip = h('div.tip', { hidden: true });
@@ -31,10 +31,10 @@ export function chart({ title, format, least = 1 }) {
     const y = (value) => HEIGHT - 2 - (value / highest) * (HEIGHT - 14);
     fill(plot, [0.5, 1].map((part) => h('line.grid', { x1: 0, x2: WIDTH, y1: y(highest * part), y2: y(highest * part) })),
       series.map((one, at) => h('path', { class: `series s${(one.colour ?? at) % COLOURS}`, d: line(one.values, x, y) })));
-    fill(top, format(highest));
+    fill(top, `Scale: 0 to ${format(highest)}`);
     const last = series.map((one) => one.values.findLast((value) => value !== null)).filter((value) => value !== undefined);
-    fill(now, last.length ? format(Math.max(...last)) : '–');
-    fill(scale, times.length > 1 && [h('span', clock(times[0]).slice(0, 5)), h('span', clock(times.at(-1)).slice(0, 5))]);
+    fill(now, last.length ? [h('strong', format(Math.max(...last))), last.length > 1 ? ' highest now' : ' now'] : 'No data yet');
+    fill(scale, times.length > 1 && [h('span', `From ${clock(times[0]).slice(0, 5)}`), h('span', `to ${clock(times.at(-1)).slice(0, 5)}`)]);
   }
 
   function point(event) {

@@ -45,7 +45,7 @@ export function refill(node, ...parts) {
   const scrolled = [...node.querySelectorAll('.scroll-x')].map((one) => one.scrollLeft);
   fill(node, ...parts);
   node.querySelectorAll('.scroll-x').forEach((one, index) => { one.scrollLeft = scrolled[index] ?? 0; });
-  if (name) [...node.querySelectorAll('button, .scroll-x')].find((one) => nameOf(one) === name)?.focus({ preventScroll: true });
+  if (name) [...node.querySelectorAll('button, a, .scroll-x')].find((one) => nameOf(one) === name)?.focus({ preventScroll: true });
   return node;
 }
 

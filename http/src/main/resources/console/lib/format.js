@@ -24,8 +24,8 @@ export function duration(seconds) {
 
 /** A duration of the API, such as 1500ms or 30s, in seconds. */
 export function seconds(text) {
-  const [, amount, unit] = /^(\d+)(ms|s|m|h)$/.exec(text) ?? [0, 0, 's'];
-  return Number(amount) * { ms: 0.001, s: 1, m: 60, h: 3600 }[unit];
+  const [, amount, unit] = /^(\d+)(ms|s|m|h|d)$/.exec(text) ?? [0, 0, 's'];
+  return Number(amount) * { ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400 }[unit];
 }
 
 export function ago(time) {

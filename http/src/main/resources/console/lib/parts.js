@@ -18,15 +18,21 @@ export function empty(title, text, ...actions) {
   return h('div.empty', h('h2', title), h('p', text), actions.length > 0 && h('div.actions', actions));
 }
 
-export const loading = (what = 'Loading') => h('div.loading', { role: 'status' }, h('span.hidden', what));
+/** @param what completes the text "Loading …", such as 'the history' */
+export const loading = (what = 'the page') => h('div.loading', { role: 'status' }, `Loading ${what}…`);
+
+/** A bar with a caption, which turns red when it is nearly full. @param used from 0 to 1 */
+export function meter(text, used) {
+  const bar = h('b');
+  bar.style.width = `${Math.min(1, used) * 100}%`;
+  return h('div', { class: used > 0.9 ? 'meter low' : 'meter' }, h('span', text), h('i', { 'aria-hidden': 'true' }, bar));
+}
 
 /** An error in place of what could not be shown. */
 export function failure(problem, again) {
   return h('div.empty.failed', { role: 'alert' },
-    h('h2', problem.title ?? 'Something went wrong'),
-    problem.more?.missing
-      ? h('p', 'You need the right ', h('code', problem.more.missing), '. Whoever manages access can grant it.')
-      : h('p', problem.message, problem.happened && ` ${problem.happened}`),
+    h('h2', problem.status === 403 ? 'Permission denied' : problem.title ?? 'Something went wrong'),
+    h('p', problem.message, problem.happened && ` ${problem.happened}`),
     again && h('div.actions', button('Try again', again)));
 }
 
@@ -51,11 +57,12 @@ export function tell(problem) {
 
 /**
  * Asks something in a dialog. Escape and the button Cancel close it.
- * @param options title, body (nodes), action (text of the button), kind of the button, wide
+ * @param options title, body (nodes), action (text of the button), kind of the button, wide,
+ *     cancellable: false omits Cancel from a dialog that only shows something
  * @param options.act does it; the dialog stays open with the error when that throws
  * @returns what `act` gave, or undefined when it was cancelled
  */
-export function ask({ title, body, action = 'OK', kind = 'primary', wide = false, act = () => true }) {
+export function ask({ title, body, action = 'OK', kind = 'primary', wide = false, cancellable = true, act = () => true }) {
   return new Promise((done) => {
     let result;
     const error = h('p.error', { role: 'alert' });
@@ -76,7 +83,7 @@ export function ask({ title, body, action = 'OK', kind = 'primary', wide = false
       },
     }, h('header', h('h2', title), button('', () => dialog.close(), { icon: 'close', kind: 'quiet', label: 'Close' })),
     h('div.body', body, error),
-    h('footer', button('Cancel', () => dialog.close()), submit));
+    h('footer', cancellable && button('Cancel', () => dialog.close()), submit));
     const dialog = h('dialog', { class: wide ? 'wide' : null, 'aria-label': title, onclose() { dialog.remove(); done(result); } }, form);
     document.body.append(dialog);
     dialog.showModal();
@@ -120,11 +127,11 @@ export function menu(text, items, options = {}) {
 
 /**
  * A table. For more than some hundred rows use list.js.
- * @param columns [{ name, cell(row), kind }], kind 'number' aligns right, 'mono' is for keys and ids
+ * @param columns [{ name, cell(row), kind }], kind 'number' aligns right, 'mono' is for keys and ids, 'wide' gets a whole line on a phone
  */
 export function table(label, columns, rows) {
   return h('div.scroll-x', { tabindex: '0', role: 'region', 'aria-label': `${label}, table` },
-    h('table', h('thead', h('tr', columns.map((column) => h('th', { scope: 'col', class: column.kind }, column.name || h('span.hidden', 'What can be done'))))),
+    h('table', h('thead', h('tr', columns.map((column) => h('th', { scope: 'col', class: column.kind }, column.name || h('span.hidden', 'Actions'))))),
       h('tbody', rows.map((row) => h('tr', columns.map((column) => h('td', { class: column.kind, 'data-name': column.name || null }, column.cell(row))))))));
 }
 
@@ -140,13 +147,13 @@ export function choice(label, choices, value, onchoose) {
   return h('div.choice', { role: 'group', 'aria-label': label }, buttons);
 }
 
-/** A text for the clipboard, with a button that puts it there. */
-export function copyable(text) {
+/** A text for the clipboard, with a button that puts it there. @param what names the text in the label of the button */
+export function copyable(text, what = text) {
   return h('span.copyable', h('code', text), button('', async () => {
     if (navigator.clipboard) await navigator.clipboard.writeText(text);
     else copyPlainly(text);
     toast('Copied');
-  }, { icon: 'copy', kind: 'quiet', label: `Copy ${text}` }));
+  }, { icon: 'copy', kind: 'quiet', label: `Copy ${what}` }));
 }
 
 /** The head of a page. @param actions buttons and the like, at its end */
@@ -158,7 +165,7 @@ export const panel = (title, ...content) => h('section.panel', { 'aria-label': t
 /** Browsers have no clipboard for pages that came without TLS from another machine. */
 function copyPlainly(text) {
   const field = h('textarea', { value: text });
-  document.body.append(field);
+  (document.querySelector('dialog[open]') ?? document.body).append(field); // nothing outside a modal dialog can be selected
   field.select();
   document.execCommand('copy');
   field.remove();

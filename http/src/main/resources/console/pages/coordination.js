@@ -6,19 +6,20 @@ import { badge, button, confirm, empty, failure, heading, loading, panel, table,
 
 const PAGE = 100;
 const WAITING_SHOWN = 5;
+const VALUE_SHOWN = 200;
 
 /** Each lease is a request of its own. */
 const LEASES_ASKED = 30;
 
 const KINDS = [
-  { name: 'locks', fence: '', title: 'Locks', what: 'Nobody holds a lock. Programs take one so that only one of them works at a time.', command: 'parley lock nightly-report -- ./report' },
-  { name: 'semaphores', fence: 'semaphore/', title: 'Semaphores', what: 'Nobody holds a permit. A semaphore lets only so many programs work at a time.' },
-  { name: 'elections', fence: 'election/', title: 'Elections', what: 'There is no candidate. The leader of an election tells the others how to reach it.' },
+  { name: 'locks', fence: '', title: 'Locks', what: 'Nobody holds a lock. A lock ensures that only one program does a job at a time.', command: 'parley lock nightly-report -- ./report' },
+  { name: 'semaphores', fence: 'semaphore/', title: 'Semaphores', what: 'Nobody holds a permit. A semaphore limits how many programs do a job at the same time.' },
+  { name: 'elections', fence: 'election/', title: 'Elections', what: 'No election has a candidate. The leader of an election publishes a value, such as its address.' },
 ];
 
 export function open({ root, params, signal, go }) {
   const parts = KINDS.map((kind) => {
-    const place = h('div', loading(kind.title));
+    const place = h('div', loading(kind.name));
     return { kind, place, node: panel(kind.title, place) };
   });
   root.append(heading('Coordination'), h('div.parts', parts.map(({ node }) => node)));
@@ -31,7 +32,7 @@ export function open({ root, params, signal, go }) {
       refill(place,
         page.items.length ? table(kind.title, columns(kind, left), page.items.flatMap(rowsOf)) : empty(`No ${kind.name}`, kind.what, kind.command && h('code', kind.command)),
         (after || page.more) && h('p.content',
-          h('span.actions', after && button('From the beginning', () => go({ [kind.name]: null })), page.more && button('Next page', () => go({ [kind.name]: page.next })))));
+          h('span.actions', after && button('First page', () => go({ [kind.name]: null })), page.more && button('Next page', () => go({ [kind.name]: page.next })))));
     } catch (problem) {
       if (!signal.aborted) fill(place, failure(problem, () => show({ kind, place })));
     }
@@ -45,20 +46,22 @@ export function open({ root, params, signal, go }) {
 
   const columns = (kind, left) => [
     { name: 'Name', kind: 'mono', cell: ({ item, first }) => first && item.name },
-    { name: 'Held by', cell: ({ holder }) => (holder ? [h('strong', whoOf(holder)), ' ', share(holder)] : h('span.soft', 'nobody')) },
+    kind.name === 'semaphores' && { name: 'Limit', cell: ({ item, first }) => first && permitsOf(item) },
+    { name: kind.name === 'elections' ? 'Leader' : 'Held by', cell: ({ holder }) => (holder ? [h('strong', whoOf(holder)), ' ', share(holder)] : h('span.soft', 'nobody')) },
+    kind.name === 'elections' && { name: 'Value', kind: 'mono', cell: ({ holder }) => holder && valueOf(holder) },
     { name: 'Since', cell: ({ holder }) => holder?.since && h('time', { datetime: holder.since, title: moment(holder.since) }, ago(holder.since)) },
-    { name: 'Token', kind: 'number', cell: ({ holder }) => holder && holder.token },
-    { name: 'Lease ends in', kind: 'number', cell: ({ holder }) => holder && left.get(holder.lease) && duration(seconds(left.get(holder.lease))) },
+    { name: 'Fencing token', kind: 'number', cell: ({ holder }) => holder && holder.token },
+    { name: 'Lease expires in', kind: 'number', cell: ({ holder }) => holder && left.get(holder.lease) && duration(seconds(left.get(holder.lease))) },
     { name: 'Waiting', cell: ({ item, first }) => first && queue(item.waiting) },
     { name: '', cell: ({ item, holder }) => holder && button('Release…', () => release(kind, item, holder), { 'aria-label': `Release ${item.name} of ${whoOf(holder)}` }) },
-  ];
+  ].filter(Boolean);
 
   async function release(kind, item, holder) {
     const next = item.waiting[0];
     const done = await confirm({
       title: `Release ${item.name}?`,
-      text: `${whoOf(holder)} is not told, and may go on as if it held it. Its writes with the fence ${kind.fence}${item.name}:${holder.token} are refused from then on, those without a fence are not. `
-        + (next ? `${whoOf(next)} is next in the queue.` : 'Nobody waits for it.'),
+      text: `${whoOf(holder)} is not notified, and may continue as if it still held ${item.name}. Its writes with the fence ${kind.fence}${item.name}:${holder.token} will be refused, but writes without a fence will still succeed. `
+        + (next ? `${whoOf(next)} is next in the queue.` : 'Nobody is waiting.'),
       action: 'Release',
       act: () => write('DELETE', at(`/v1/${kind.name}`, item.name, 'holders', holder.token)),
     });
@@ -80,6 +83,13 @@ function rowsOf(item) {
 }
 
 const share = ({ mode, permits }) => (mode ? badge(mode) : permits && badge(count(permits, 'permit')));
+
+const permitsOf = ({ limit, holders }) => `${number(holders.reduce((sum, { permits }) => sum + permits, 0))} of ${count(limit, 'permit')} in use`;
+
+function valueOf({ value }) {
+  if (!value) return h('span.soft', value === undefined ? 'binary data' : 'empty');
+  return value.length > VALUE_SHOWN ? `${value.slice(0, VALUE_SHOWN)}…` : value;
+}
 
 function queue(waiting) {
   if (!waiting.length) return h('span.soft', 'nobody');

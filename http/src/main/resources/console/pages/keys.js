@@ -11,7 +11,7 @@ import { keyTree } from './keys/tree.js';
 export function open({ root, params, signal, go }) {
   const side = h('div.browser');
   const detail = h('div.detail');
-  const path = h('nav.crumbs', { 'aria-label': 'Where you are' });
+  const path = h('nav.crumbs', { 'aria-label': 'Current folder' });
   const search = h('input', {
     type: 'search', placeholder: 'Search names and values', 'aria-label': 'Search names and values',
     onkeydown(event) { if (event.key === 'Enter') go({ find: search.value }); },
@@ -22,9 +22,9 @@ export function open({ root, params, signal, go }) {
     heading('Keys', button('New key', () => createKey(folderOf(params), (key) => go({ key, folder: null })), { icon: 'plus', kind: 'primary' }),
       menu('', [
         ['Import a file', () => importKeys(reload), { icon: 'upload' }],
-        ['Export what is listed', () => exportKeys(params.get('prefix') ?? '').catch(tell), { icon: 'download' }],
+        ['Export the listed keys', () => exportKeys(params.get('prefix') ?? '').catch(tell), { icon: 'download' }],
       ], { label: 'Import and export' })),
-    h('div.columns', h('section.panel.browse', { 'aria-label': 'Keys' }, h('div.tools', search, ways), path, side), h('section.panel.shown', { 'aria-label': 'What is chosen' }, detail)));
+    h('div.columns', h('section.panel.browse', { 'aria-label': 'Keys' }, h('div.tools', search, ways), path, side), h('section.panel.shown', { 'aria-label': 'Details' }, detail)));
 
   let listed = { leave: new AbortController() };
   let shown = { leave: new AbortController() };
@@ -60,7 +60,7 @@ export function open({ root, params, signal, go }) {
       const options = { signal: shown.leave.signal, go, reload, back: () => go({ key: null, folder: null }) };
       if (params.has('key')) shown.update = keyView(detail, params.get('key'), params, options);
       else if (params.has('folder')) fill(detail, folderView(params.get('folder'), options));
-      else fill(detail, empty('Nothing chosen', 'Choose a key to see its value and history, or search for a part of a name or value.'));
+      else fill(detail, empty('No key selected', 'Select a key to see its value and history, or search the names and values.'));
     } else if (params.has('key')) shown.update?.(params);
   }
   update(params);

@@ -19,7 +19,7 @@ export function open({ root, params, signal, go }) {
     leave.abort();
     leave = new AbortController();
     const view = next.get('view') in VIEWS ? next.get('view') : 'rooms';
-    fill(ways, choice('What to show', Object.entries(VIEWS).map(([name, [title]]) => [name, title]), view, (name) => go({ view: name, name: null })));
+    fill(ways, choice('View', Object.entries(VIEWS).map(([name, [title]]) => [name, title]), view, (name) => go({ view: name, name: null })));
     fill(place, VIEWS[view][1]({ name: next.get('name') ?? '', signal: leave.signal, go }));
   }
   update(params);

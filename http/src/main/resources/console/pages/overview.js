@@ -18,7 +18,7 @@ export function open({ root, params, signal, go }) {
   const events = eventList(params, signal, go);
   const head = heading('Overview',
     button('Back up', () => download('/v1/backup', {}, `parley-${new Date().toISOString().slice(0, 16)}.backup`).catch(tell), { icon: 'download' }),
-    menu('', [['Replace the leader…', resign]], { label: 'More' }));
+    menu('', [['Replace the leader…', resign]], { label: 'More actions' }));
   head.querySelector('h1').after(health);
   const parts = h('div.parts', charts.node, nodes.node, events.node);
   root.append(head, trouble, parts);
@@ -51,9 +51,9 @@ export function open({ root, params, signal, go }) {
 async function resign() {
   const done = await confirm({
     title: 'Replace the leader?',
-    text: 'Another node leads within seconds. Reads and writes go on; leases are kept, and processes are placed a little later.',
-    action: 'Replace it',
+    text: 'Another node becomes the leader within seconds. Reads and writes continue and leases are kept, but the placement of processes is briefly delayed.',
+    action: 'Replace',
     act: () => write('POST', '/v1/leader:resign'),
   });
-  if (done) toast('The leader resigns');
+  if (done) toast('The leader has resigned');
 }

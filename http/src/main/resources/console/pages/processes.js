@@ -3,13 +3,13 @@ import { at, follow, get, write } from '../lib/api.js';
 import { fill, h, repeat } from '../lib/dom.js';
 import { editor } from '../lib/editor.js';
 import { ago, moment, number } from '../lib/format.js';
-import { ask, badge, button, confirm, empty, failure, field, heading, menu, panel, table, tell, toast } from '../lib/parts.js';
+import { ask, badge, button, confirm, empty, failure, field, heading, loading, menu, panel, table, tell, toast } from '../lib/parts.js';
 
 const STATES = { running: 'good', finished: 'good', failed: 'bad', orphaned: 'bad', starting: 'warn', pending: 'warn', stopping: 'warn' };
 const LINES_MAX = 2000;
 
 export function open({ root, params, signal, go }) {
-  const list = h('div');
+  const list = h('div', loading('processes'));
   const output = h('div');
   root.append(heading('Processes', button('Start a process', () => start().then(refresh), { icon: 'plus', kind: 'primary' })),
     h('div.parts', panel('Processes', list), output));
@@ -41,7 +41,7 @@ export function open({ root, params, signal, go }) {
   return update;
 }
 
-const nothing = () => empty('No processes yet', 'The cluster keeps a process running: when a node dies, it starts on another one. A cron job runs once in the cluster.');
+const nothing = () => empty('No processes yet', 'The cluster keeps a process running, and starts it on another node if its node fails. A cron job runs on only one node.');
 
 function rows(items, go, changed) {
   return table('Processes', [
@@ -58,33 +58,35 @@ function rows(items, go, changed) {
 
 function commands({ name }, changed) {
   const path = at('/v1/processes', name);
-  const run = (action, done) => async () => {
-    await write('POST', `${path}:${action}`).then(() => toast(`${name} ${done}`), tell);
-    changed();
-  };
+  const restart = () => write('POST', `${path}:restart`).then(() => toast(`${name} is restarting`), tell);
   return menu('', [
-    ['Restart', run('restart', 'starts anew')],
+    ['Restart', () => restart().then(changed)],
     ['Move to another node…', () => move(name, path).then(changed)],
-    ['Stop', run('stop', 'stops')],
+    ['Stop…', () => stop(name, path).then(changed)],
     null,
     ['Remove…', () => remove(name, path).then(changed), { icon: 'trash', kind: 'danger' }],
-  ], { label: `What to do with ${name}`, kind: 'quiet' });
+  ], { label: `Actions for ${name}`, kind: 'quiet' });
 }
 
 async function move(name, path) {
   const { members } = await get('/v1/members');
-  const node = h('select', h('option', { value: '' }, 'The cluster chooses'), members.map(({ id }) => h('option', id)));
+  const node = h('select', h('option', { value: '' }, 'Let the cluster choose'), members.map(({ id }) => h('option', id)));
   const done = await ask({
-    title: `Move ${name}`, action: 'Move', body: field('To', node, 'It stops here before it starts there.'),
+    title: `Move ${name}`, action: 'Move', body: field('Destination', node, 'The process stops on its current node before it starts on the new one.'),
     act: () => write('POST', `${path}:migrate`, { body: node.value ? { node: node.value } : {} }),
   });
-  if (done) toast(`${name} moves`);
+  if (done) toast(`${name} is moving`);
+}
+
+async function stop(name, path) {
+  const done = await confirm({ title: `Stop ${name}?`, action: 'Stop', text: 'The process stays registered, but does not run until you restart it.', act: () => write('POST', `${path}:stop`) });
+  if (done) toast(`${name} is stopping`);
 }
 
 async function remove(name, path) {
   const done = await confirm({
     title: `Remove ${name}?`, action: 'Remove',
-    text: 'It stops, and its specification is forgotten. Its writes are refused from now on.',
+    text: 'The process is stopped and its specification is deleted. Any further writes from it are refused.',
     act: () => write('DELETE', path),
   });
   if (done) toast(`Removed ${name}`);

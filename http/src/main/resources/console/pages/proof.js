@@ -2,7 +2,7 @@
 import { at, fetchRaw, get } from '../lib/api.js';
 import { fill, h } from '../lib/dom.js';
 import { moment, number } from '../lib/format.js';
-import { badge, button, copyable, empty, failure, field, heading, panel, table } from '../lib/parts.js';
+import { badge, button, copyable, empty, failure, field, heading, loading, panel, table } from '../lib/parts.js';
 import { continues, includes, says } from './proof/verify.js';
 
 const KEPT = 'parley.root';
@@ -12,19 +12,19 @@ const ENTRIES = 50;
 const VALUE_SHOWN = 2000;
 
 export function open({ root, params, signal, go }) {
-  const history = h('div.content');
+  const history = h('div.content', loading('the history'));
   const key = h('input', { value: params.get('key') ?? '', placeholder: 'db/host', required: true });
   const keyProof = h('div', { role: 'status' });
-  const ledgers = h('div.content');
+  const ledgers = h('div.content', loading('ledgers'));
   root.append(heading('Proof'), h('div.parts',
     panel('History', history),
-    panel('A key', h('div.content',
+    panel('Verify a key', h('div.content',
       h('p.soft', 'The browser computes the hashes itself and does not rely on the node.'),
       h('form.line', { onsubmit(event) { event.preventDefault(); go({ key: key.value }, { replace: true }); check(key.value); } }, field('Key', key), h('button.button.primary', 'Check')), keyProof)),
     panel('Ledgers', ledgers)));
 
   async function check(name) {
-    fill(keyProof);
+    fill(keyProof, loading('the proof'));
     try {
       fill(keyProof, await proveKey(name, signal));
     } catch (problem) {
@@ -45,18 +45,18 @@ const verdict = (holds, yes, no) => h('p.verdict', badge(holds ? 'proven' : 'not
 async function proveHistory(signal) {
   const now = await get('/v1/root', {}, signal);
   const kept = JSON.parse(localStorage.getItem(KEPT) ?? 'null');
-  const facts = [h('p.soft', `All ${number(now.count)} revisions are hashed into one root. If somebody changed one of them, the root would be another.`), h('p', copyable(`${now.revision}:${now.count}:${now.root}`))];
+  const facts = [h('p.soft', `All ${number(now.count)} revisions are hashed into one root. Changing any revision would change the root.`), h('p', copyable(`${now.revision}:${now.count}:${now.root}`))];
   const keep = () => localStorage.setItem(KEPT, JSON.stringify({ ...now, at: new Date().toISOString() }));
   if (!kept) {
     keep();
-    return [facts, h('p.soft', 'This browser keeps the root. When you come back, it checks that the history goes on from there.')];
+    return [facts, h('p.soft', 'This browser remembers the root. On your next visit, it verifies that the history extends that root.')];
   }
   const { path } = kept.revision <= now.revision ? await get('/v1/proof/consistency', { from: kept.revision, to: now.revision }, signal) : { path: [] };
   const holds = continues(kept, now, path);
   if (holds) keep();
   return [facts, verdict(holds,
-    `History goes on from the root that this browser saw at ${moment(kept.at)}, revision ${kept.revision}.`,
-    `History does not go on from the root that this browser saw at ${moment(kept.at)}. It was rewritten, or this is another cluster.`),
+    `The history extends the root that this browser saw at ${moment(kept.at)}, revision ${kept.revision}.`,
+    `The history does not extend the root that this browser saw at ${moment(kept.at)}. Either the history was rewritten, or this is a different cluster.`),
   !holds && button('Trust the new root', () => { keep(); location.reload(); })];
 }
 
@@ -75,8 +75,8 @@ async function proveKey(name, signal) {
   const trusted = await get('/v1/root', { revision: proof.of }, signal);
   return [
     h('pre.output', { tabindex: '0', 'aria-label': `Value of ${name}` }, new TextDecoder().decode(version.value.subarray(0, VALUE_SHOWN))),
-    verdict(says(proof, name, version), `Revision ${version.modified} gave ${name} this value.`, `Revision ${version.modified} gave ${name} another value than the node says.`),
-    verdict(includes(proof) && proof.root === trusted.root, `${number(proof.path.length)} hashes lead from that revision to the root.`, 'The revision is not in the tree that the root stands for.'),
+    verdict(says(proof, name, version), `Revision ${version.modified} set ${name} to this value.`, `Revision ${version.modified} set ${name} to a different value than the node returned.`),
+    verdict(includes(proof) && proof.root === trusted.root, `${number(proof.path.length)} hashes lead from that revision to the root.`, 'The revision is not part of the tree with this root.'),
   ];
 }
 
@@ -88,7 +88,7 @@ async function showLedgers(place, params, { signal, go }) {
       return;
     }
     const { items } = await get('/v1/ledgers', {}, signal);
-    fill(place, items.length === 0 ? empty('No ledgers yet', 'A ledger is a list that can only be appended to, and proves that nothing in it was changed.')
+    fill(place, items.length === 0 ? empty('No ledgers yet', 'A ledger is an append-only list that can prove that none of its entries was changed.')
       : table('Ledgers', [
         { name: 'Ledger', cell: ({ context }) => button(context, () => go({ ledger: context }), { kind: 'link' }) },
         { name: 'Entries', kind: 'number', cell: (ledger) => number(ledger.last_sequence) },
@@ -107,7 +107,7 @@ async function entries(context, signal) {
     const proof = await get(at(path, sequence, 'proof'), {}, signal).catch((problem) => ({ problem }));
     fill(cell, proof.problem ? badge(proof.problem.title, 'bad') : badge(includes(proof) ? 'in the ledger' : 'not in the ledger', includes(proof) ? 'good' : 'bad'));
   }
-  if (items.length === 0) return empty('No entries', `Nothing was appended to ${context} yet.`);
+  if (items.length === 0) return empty('No entries', `Nothing has been appended to ${context} yet.`);
   return table(context, [
     { name: '#', kind: 'number', cell: (entry) => entry.sequence },
     { name: 'When', cell: (entry) => moment(entry.at) },

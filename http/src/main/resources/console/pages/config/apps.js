@@ -17,10 +17,10 @@ const TABS = [['', 'Merged', mergedView], ['yaml', 'YAML', textView], ['promote'
 const firstThenByName = (first) => (a, b) => (b === first) - (a === first) || a.localeCompare(b);
 
 export function applications({ place, actions, params, signal, go }) {
-  const side = h('div.browser', loading('Applications'));
+  const side = h('div.browser', loading('applications'));
   const detail = h('div.detail');
   const search = h('input', { type: 'search', placeholder: 'Search applications', 'aria-label': 'Search applications', oninput: drawTree });
-  const columns = h('div.columns.keys.apps', h('section.panel.browse', { 'aria-label': 'Applications' }, h('div.tools', search), side), h('section.panel.shown', { 'aria-label': 'What is chosen' }, detail));
+  const columns = h('div.columns.keys.apps', h('section.panel.browse', { 'aria-label': 'Applications' }, h('div.tools', search), side), h('section.panel.shown', { 'aria-label': 'Details' }, detail));
   fill(place, columns);
   fill(actions, button('New layer', create, { icon: 'plus' }), button('Upload a file…', uploadFile, { icon: 'upload', kind: 'primary' }));
 

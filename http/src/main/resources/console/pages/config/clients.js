@@ -2,14 +2,14 @@
 import { get } from '../../lib/api.js';
 import { fill, h, refill, repeat } from '../../lib/dom.js';
 import { ago, count, moment } from '../../lib/format.js';
-import { badge, empty, table } from '../../lib/parts.js';
+import { badge, empty, loading, table } from '../../lib/parts.js';
 
 const SHOWN = 200;
 
 /** @param revision gives that of the present value. @returns { notice (those who refuse), node (all), refresh() } */
 export function clients(path, signal, revision) {
   const notice = h('div', { role: 'status' });
-  const node = h('div');
+  const node = h('div', loading('the reports of clients'));
   async function refresh() {
     const [refused, all] = await Promise.all([{ status: 'rejected' }, {}].map((which) => get('/v1/config-acks', { path, limit: SHOWN, ...which }, signal).catch(() => null)));
     if (!refused || !all) return; // without an answer the last one stays
@@ -18,7 +18,7 @@ export function clients(path, signal, revision) {
     node.dataset.shown = text;
     const [first] = refused.items;
     fill(notice, first && h('p.notice.warn', h('span', h('strong', first.client), ` refused revision ${first.revision}: ${first.reason ?? 'no reason given'}`,
-      refused.items.length > 1 && `, and so did ${count(refused.items.length - 1, 'other')}`,
+      refused.items.length > 1 && `. ${count(refused.items.length - 1, 'other client')} also refused a value`,
       first.revision < revision() && '. The value has changed since.')));
     refill(node, all.items.length ? table('Clients', [
       { name: 'Client', kind: 'mono', cell: (one) => one.client },
@@ -27,7 +27,7 @@ export function clients(path, signal, revision) {
       { name: 'Reason', cell: (one) => one.reason },
       { name: 'When', cell: (one) => h('time', { datetime: one.at, title: moment(one.at) }, ago(one.at)) },
     ], [...refused.items, ...all.items.filter((one) => one.status === 'applied')])
-      : empty('No client has reported', ['Programs say here whether they could apply the value: ', h('code', 'POST /v1/config-acks')]));
+      : empty('No client has reported', ['Clients report whether they could apply a value with ', h('code', 'POST /v1/config-acks')]));
   }
   repeat(2000, signal, refresh);
   return { notice, node, refresh };

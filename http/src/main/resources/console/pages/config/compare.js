@@ -12,8 +12,8 @@ export function comparison({ place, params, signal, go }) {
   const result = h('div.content');
   fill(place, panel('Compare',
     h('form.content.compare', { onsubmit(event) { event.preventDefault(); go(Object.fromEntries(names.map((name) => [name, inputs[name].value]))); show(); } },
-      h('p.soft', 'Two places, such as test/ and production/, or one place at two times.'),
-      h('div.pair', field('Paths that begin with', inputs.left), field('With paths that begin with', inputs.right), field('As of revision', inputs.left_at), field('As of revision', inputs.right_at)),
+      h('p.soft', 'Compare two prefixes, such as test/ and production/, or one prefix at two revisions.'),
+      h('div.pair', field('First prefix', inputs.left), field('Second prefix', inputs.right), field('As of revision', inputs.left_at), field('As of revision', inputs.right_at)),
       h('button.button.primary', 'Compare')), result));
 
   /** Without the prefix, so that two of them can be compared. */
@@ -24,7 +24,7 @@ export function comparison({ place, params, signal, go }) {
 
   async function show() {
     const [left, leftAt, right, rightAt] = names.map((name) => inputs[name].value.trim());
-    fill(result, loading('What differs'));
+    fill(result, loading('the differences'));
     try {
       const [before, after] = await Promise.all([read(left, leftAt), read(right, rightAt)]);
       const label = (prefix, revision) => `${prefix || 'Everything'}, ${revision ? `revision ${revision}` : 'newest'}`;

@@ -29,7 +29,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
   const actions = h('div.actions');
   const notice = h('div', { role: 'status' });
   const rollout = h('div', { role: 'status' });
-  const content = h('div.content', loading('The value'));
+  const content = h('div.content', loading('the value'));
   let tab = params.get('tab') ?? '';
   let now = null;
   const said = clients(path, signal, () => now?.revision ?? 0);
@@ -41,7 +41,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
       const read = await readEntry(path, signal);
       if (now?.revision === read.revision) return;
       const editing = now && tab === 'edit';
-      if (editing) fill(notice, h('p.notice.warn', 'Somebody changed this value while you edit it. Publishing shows both.'));
+      if (editing) fill(notice, h('p.notice.warn', 'Somebody changed this value while you were editing it. You will see both versions before you publish.'));
       now = read;
       said.refresh();
       if (!editing) draw();
@@ -59,7 +59,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
     else if (tab === 'clients') fill(content, said.node);
     else if (tab === 'history') fill(content, history(path, signal, load));
     else if (now.revision) fill(content, editor({ label: 'Value', value: withoutSecrets(now.text), json: true, readonly: true }).node);
-    else fill(content, empty('There is no such value', 'It was deleted, or never was. Its history tells.'));
+    else fill(content, empty('Value not found', 'The value was deleted or never existed. Its history shows any earlier versions.'));
   }
 
   function edit() {
@@ -67,7 +67,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
     const { hide, restore } = placeholders(draft);
     const text = editor({ label: 'Value', value: hide(draft), json: true, onchange: (value) => drafts.set(path, restore(value)) });
     const checked = () => {
-      if (!text.value.trim() || text.fault) throw new Error('The value is no JSON. Nothing was published.');
+      if (!text.value.trim() || text.fault) throw new Error('The value is not valid JSON. Nothing was published.');
       return restore(text.value);
     };
     const attempt = (run) => () => { try { run(checked()); } catch (problem) { tell(problem); } };
@@ -76,7 +76,7 @@ export function entryView(place, path, params, { signal, go, tools }) {
         basket.set(path, { path, text: value, before: now });
         drafts.delete(path);
         tools();
-        toast('Kept for the release, which publishes several paths at once');
+        toast('Added to the release, which publishes several values at once');
         go({ tab: null });
       })),
       button('Publish…', attempt(send), { kind: 'primary' }));

@@ -10,7 +10,7 @@ const PAGE = 30;
 
 export function history(path, signal, restored) {
   const versions = h('ol.versions', { 'aria-label': 'Versions' });
-  const difference = h('div.difference', loading('The history'));
+  const difference = h('div.difference', loading('the history'));
   let items = [];
   let next = null;
   const further = button('Show older versions', load, { hidden: true });
@@ -43,7 +43,7 @@ export function history(path, signal, restored) {
         readEntry(path, signal, item.revision),
         item.proposal && get(at('/v1/config-proposals', item.proposal), {}, signal).catch(() => null)]);
       fill(difference,
-        h('div.about', h('span.soft', `Through ${item.node ?? 'a node'}, ${moment(item.at)}`), item !== items[0] && button('Roll back to this…', () => rollBack(item))),
+        h('div.about', h('span.soft', `Published on ${moment(item.at)}${item.node ? ` through node ${item.node}` : ''}`), item !== items[0] && button('Roll back to this…', () => rollBack(item))),
         proposal && h('p', `Proposal ${proposal.id}: `, Object.entries(proposal.votes).map(([node, { vote, reason }]) => [badge(`${node} ${vote}`, vote === 'ack' ? 'good' : 'bad'), reason && ` ${reason}`, ' '])),
         diffWithoutSecrets(before.text, after.text, ['Before', `Revision ${item.revision}`]));
     } catch (problem) {
@@ -53,7 +53,7 @@ export function history(path, signal, restored) {
 
   async function rollBack({ revision }) {
     const done = await confirm({
-      title: `Roll back to revision ${revision}?`, text: 'All clients get the value of that revision at once. The history keeps the present one.', action: 'Roll back',
+      title: `Roll back to revision ${revision}?`, text: 'All clients get the value of that revision at once. The current value stays in the history.', action: 'Roll back',
       act: () => write('POST', '/v1/config-rollbacks', { body: { path, revision, comment: `Back to revision ${revision}` }, headers: { 'Parley-Author': 'console' } }),
     });
     if (!done) return;

@@ -19,7 +19,7 @@ export function mergedView({ place, app, profile, prefix, params, signal, go }) 
   const further = h('input', { spellcheck: 'false', placeholder: 'Further profiles: eu,canary', 'aria-label': 'Further profiles', value: params.get('with') ?? '', onchange: () => go({ with: further.value }) });
   const order = h('p.order.soft');
   const notices = h('div', { role: 'status' });
-  const result = h('div.result', loading('The values'));
+  const result = h('div.result', loading('the values'));
   fill(place, h('div.filters', search, further), order, notices, result);
   let last = '';
   let values = null;
@@ -58,8 +58,8 @@ export function mergedView({ place, app, profile, prefix, params, signal, go }) 
     const badgeOf = (path) => rolledOut.has(settingOfPath(path)) && rolloutBadge(rolledOut.get(settingOfPath(path)));
     const text = search.value.trim().toLowerCase();
     const rows = values.filter(({ name, value }) => `${name}\n${withoutSecrets(toJson(value))}`.toLowerCase().includes(text));
-    if (!values.length) fill(result, empty('No values yet', 'Write them under YAML, or upload a file.'));
-    else if (!rows.length) fill(result, empty('Nothing found', `No name and no value contains ${search.value}.`));
+    if (!values.length) fill(result, empty('No values yet', 'Enter values on the YAML tab, or upload a file.'));
+    else if (!rows.length) fill(result, empty('Nothing found', `No name or value contains “${search.value}”.`));
     else {
       refill(result, longTable('Merged values', [
         { name: 'Name', kind: 'mono', cell: ({ name, path }) => h('a', { href: `config?${new URLSearchParams({ view: 'values', path })}` }, name) },

@@ -46,7 +46,7 @@ export function promotionView({ place, actions, app, profile, prefix, profiles, 
       fill(result, empty('Name another profile', 'It can be a new one. Nothing is published until you have seen the plan.'));
       return;
     }
-    fill(result, loading('The values'));
+    fill(result, loading('the values'));
     try {
       const stored = await readPrefixes([prefix, layerOf(app, name)], signal);
       if (shownTarget === name) draw(name, stored);

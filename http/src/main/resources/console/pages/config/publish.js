@@ -17,7 +17,7 @@ export async function publish(changes) {
     title: changes.length > 1 ? `Publish ${changes.length} values` : `${changes[0].text === null ? 'Delete' : 'Publish'} ${changes[0].path}`,
     action: 'Publish', kind: moved.length || changes[0].text === null ? 'danger' : 'primary', wide: true,
     body: [
-      moved.length > 0 && h('p.notice.warn', `Somebody changed ${moved.map(({ path }) => path).join(', ')} meanwhile. The left side is theirs.`),
+      moved.length > 0 && h('p.notice.warn', `Somebody changed ${moved.map(({ path }) => path).join(', ')} in the meantime. The left side shows their version.`),
       changes.map(({ path, text }, index) => [changes.length > 1 && h('h3.mono', path), diffWithoutSecrets(now[index].text, text ?? '', ['Published', text === null ? 'Deleted' : 'Yours'])]),
       form.node],
     act() {

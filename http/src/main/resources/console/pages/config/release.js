@@ -8,7 +8,7 @@ const HEADERS = { 'Content-Type': 'application/json', 'Parley-Author': 'console'
 /** Reads one stage as the option --stage does: zone=a:5m, 50%:10m or 50%,zone=b:1h. The node checks labels and durations. */
 function stageOf(text) {
   const colon = text.lastIndexOf(':');
-  if (colon < 1) throw new Error(`A stage says who gets the change and for how long, such as 5%:10m or zone=a:30m, but one is "${text}". Nothing was changed.`);
+  if (colon < 1) throw new Error(`"${text}" is not a valid stage. A stage names its clients and its duration, such as 5%:10m or zone=a:30m. Nothing was changed.`);
   const stage = { for: text.slice(colon + 1) };
   const labels = [];
   for (const part of text.slice(0, colon).split(',')) {
@@ -49,7 +49,7 @@ export function releaseForm({ staged = false, silent: silentDefault = '0' } = {}
   const releaseOptions = h('div.pair', field('Wait until it is applied by', applied));
   const rolloutOptions = h('div.pair',
     field('Stop if this many clients reject it', rejected, 'A number, or a percentage such as 20%'),
-    field('Stop if this many clients stay silent', silent, 'They read the change, but report nothing by the end of a stage. 0 turns this off.'));
+    field('Stop if this many clients stay silent', silent, 'A silent client has read the change, but has not reported by the end of a stage. Enter 0 to turn this check off.'));
 
   function showOptions() {
     releaseOptions.hidden = staged || stages.value.trim() !== '';

@@ -12,14 +12,14 @@ import { releaseForm, stageText } from './release.js';
 const KIND = { running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad' };
 const EFFECT = {
   pause: 'The clients keep the value that they have, and no further stage begins.',
-  continue: 'The stage goes on for the time that it had left.',
+  continue: 'The current stage continues for its remaining time.',
   finish: 'All clients get the new value at once.',
-  abort: 'All clients get the former value back at once.',
+  abort: 'All clients get the previous value back at once.',
 };
 
 export function rollouts({ place, actions, params, signal, go }) {
   const chosen = h('div.parts');
-  const list = h('div', loading('Roll-outs'));
+  const list = h('div', loading('roll-outs'));
   fill(place, h('div.parts', chosen, list));
   fill(actions, button('New roll-out', start, { icon: 'plus', kind: 'primary' }));
   let drawn = '';
@@ -43,7 +43,7 @@ export function rollouts({ place, actions, params, signal, go }) {
         { name: 'Author', cell: (one) => one.author },
         { name: 'Rejected', kind: 'number', cell: (one) => number(one.clients.rejected) },
         { name: 'Why', cell: (one) => one.reason ?? one.comment },
-      ], items)) : empty('No roll-outs yet', ['A roll-out gives a change to some clients first, in stages such as ', h('code', 'zone=a:5m 50%:10m'), '. If they reject it, all clients get the former value back.']));
+      ], items)) : empty('No roll-outs yet', ['A roll-out gives a change to some clients first, in stages such as ', h('code', 'zone=a:5m 50%:10m'), '. If they reject it, all clients get the previous value back.']));
     } catch (problem) {
       drawn = '';
       if (!signal.aborted) fill(list, failure(problem, load));
@@ -63,7 +63,7 @@ export function rollouts({ place, actions, params, signal, go }) {
     refill(shown.clients, rollout.reports.length > 0 && table('Clients', [
       { name: 'Client', kind: 'mono', cell: (report) => report.client },
       { name: 'Status', cell: (report) => badge(report.status, { applied: 'good', rejected: 'bad' }[report.status]) },
-      { name: 'Reads it since revision', kind: 'number', cell: (report) => report.since },
+      { name: 'Reading since revision', kind: 'number', cell: (report) => report.since },
     ], rollout.reports));
   }
 

@@ -5,7 +5,7 @@ import { editor, indented } from '../../lib/editor.js';
 import { ask, button, confirm, empty, failure, field, loading, panel, table, tell, toast } from '../../lib/parts.js';
 
 export function schemas({ place, actions, signal }) {
-  const list = h('div', loading('Schemas'));
+  const list = h('div', loading('schemas'));
   fill(place, panel('Schemas', list));
   fill(actions, button('New schema', () => edit('', '{\n  "type": "object"\n}'), { icon: 'plus', kind: 'primary' }));
 
@@ -13,10 +13,10 @@ export function schemas({ place, actions, signal }) {
     try {
       const { items } = await get('/v1/config-schemas', {}, signal);
       fill(list, items.length ? table('Schemas', [
-        { name: 'For paths that begin with', kind: 'mono', cell: ({ prefix }) => prefix },
+        { name: 'Prefix', kind: 'mono', cell: ({ prefix }) => prefix },
         { name: 'Revision', kind: 'number', cell: (one) => one.mod_revision },
         { name: '', cell: ({ prefix }) => h('span.actions', button('Edit', () => open(prefix), { 'aria-label': `Edit ${prefix}` }), button('Delete…', () => remove(prefix), { kind: 'danger', 'aria-label': `Delete ${prefix}` })) },
-      ], items) : empty('No schemas yet', 'A JSON Schema refuses values of the wrong form before any client sees them.'));
+      ], items) : empty('No schemas yet', 'A JSON Schema rejects invalid values before any client sees them.'));
     } catch (problem) {
       if (!signal.aborted) fill(list, failure(problem, load));
     }
@@ -28,7 +28,7 @@ export function schemas({ place, actions, signal }) {
     const name = h('input', { value: prefix, required: true, readonly: prefix !== '', spellcheck: 'false' });
     const schema = editor({ label: 'Schema', value: text, json: true });
     const done = await ask({
-      title: prefix ? `Schema of ${prefix}` : 'New schema', action: 'Save', wide: true, body: [field('For paths that begin with', name), schema.node],
+      title: prefix ? `Schema of ${prefix}` : 'New schema', action: 'Save', wide: true, body: [field('Prefix', name), schema.node],
       act: () => write('PUT', at('/v1/config-schemas', name.value), { body: schema.value, headers: { 'Content-Type': 'application/json' } }),
     });
     if (done) toast('Saved the schema');
@@ -36,7 +36,7 @@ export function schemas({ place, actions, signal }) {
   }
 
   async function remove(prefix) {
-    if (await confirm({ title: `Delete the schema of ${prefix}?`, text: 'Values of any form are accepted from then on.', action: 'Delete', act: () => write('DELETE', at('/v1/config-schemas', prefix)) })) load();
+    if (await confirm({ title: `Delete the schema of ${prefix}?`, text: 'New values will no longer be validated against this schema.', action: 'Delete', act: () => write('DELETE', at('/v1/config-schemas', prefix)) })) load();
   }
   load();
 }

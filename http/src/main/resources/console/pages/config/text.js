@@ -20,7 +20,7 @@ export function textView({ place, actions, prefix, signal, published }) {
   const notices = h('div', { role: 'status' });
 
   async function load() {
-    fill(place, loading('The values'));
+    fill(place, loading('the values'));
     fill(actions);
     try {
       const [yaml, { entries }] = await Promise.all([import('./files/yaml.js'), drafts.get(prefix) ?? readPrefixes([prefix], signal)]);
@@ -67,7 +67,7 @@ export function textView({ place, actions, prefix, signal, published }) {
       const now = await readPrefixes([prefix], signal);
       const changes = changesBetween(now.entries, edits.map(({ path, after }) => [path, after]));
       if (!changes.length) {
-        toast('Nothing differs from what is published');
+        toast('There are no changes to publish');
         return;
       }
       const overwritten = changes.filter(({ path, before }) => !sameJson(before, entries.get(path))).map(({ path }) => path);

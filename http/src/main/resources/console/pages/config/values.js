@@ -15,10 +15,10 @@ import { watchRollouts } from './underway.js';
 const ROW_HEIGHT = 28;
 
 export function values({ place, actions, params, signal, go }) {
-  const side = h('div.browser', loading('The configuration'));
+  const side = h('div.browser', loading('the configuration'));
   const detail = h('div.detail');
   const search = h('input', { type: 'search', placeholder: 'Search paths and values', 'aria-label': 'Search paths and values', value: params.get('find') ?? '', oninput: calmly(150, () => go({ find: search.value }, { replace: true })) });
-  const columns = h('div.columns.keys', h('section.panel.browse', { 'aria-label': 'Configuration' }, h('div.tools', search), side), h('section.panel.shown', { 'aria-label': 'What is chosen' }, detail));
+  const columns = h('div.columns.keys', h('section.panel.browse', { 'aria-label': 'Configuration' }, h('div.tools', search), side), h('section.panel.shown', { 'aria-label': 'Details' }, detail));
   fill(place, columns);
   let all = [];
   let rows = [];
@@ -54,19 +54,19 @@ export function values({ place, actions, params, signal, go }) {
       list.setCount(rows.length);
       const chosen = rows.findIndex(([path]) => path === params.get('path'));
       if (chosen !== list.chosen) list.select(chosen);
-    } else if (all.length) fill(side, empty('Nothing found', `No path and no value has ${params.get('find')} in it.`));
+    } else if (all.length) fill(side, empty('Nothing found', `No path or value contains “${params.get('find')}”.`));
     else fill(side, empty('No configuration yet', 'Create the first value here. Programs read it, watch it, and report whether they could apply it.'));
   }
 
   async function create() {
     const name = h('input', { required: true, spellcheck: 'false', placeholder: 'shop/limits' });
-    const path = await ask({ title: 'New value', action: 'Go on', body: field('Path', name, 'Slashes make folders. Nothing is published yet.'), act: () => name.value });
+    const path = await ask({ title: 'New value', action: 'Continue', body: field('Path', name, 'Use slashes to group values into folders. Nothing is published yet.'), act: () => name.value });
     if (path) go({ path, tab: 'edit', yaml: null });
   }
 
   async function editPrefix() {
     const name = h('input', { required: true, spellcheck: 'false', placeholder: 'shop/', value: params.get('yaml') ?? params.get('path')?.replace(/[^/]*$/, '') ?? '' });
-    const prefix = await ask({ title: 'Edit a prefix as YAML', action: 'Go on', body: field('Prefix', name, 'All values below it become one text.'), act: () => asFolder(name.value) || '/' });
+    const prefix = await ask({ title: 'Edit a prefix as YAML', action: 'Continue', body: field('Prefix', name, 'All values with this prefix are edited as one YAML document.'), act: () => asFolder(name.value) || '/' });
     if (prefix) go({ yaml: prefix, path: null, tab: null });
   }
 
@@ -94,7 +94,7 @@ export function values({ place, actions, params, signal, go }) {
       shown = { path, yaml, leave: new AbortController() };
       columns.classList.toggle('chosen', path !== null || yaml !== null);
       if (yaml !== null) prefixView(asFolder(yaml));
-      else if (path === null) fill(detail, empty('Nothing chosen', 'Choose a value to see who applied it, who refused it and why.'));
+      else if (path === null) fill(detail, empty('No value selected', 'Select a value to see its history, and which clients applied or refused it.'));
       else shown.update = entryView(detail, path, params, { signal: shown.leave.signal, go, tools });
     } else shown.update?.(params);
     if (all.length) filter();

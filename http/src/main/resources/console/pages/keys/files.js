@@ -35,7 +35,7 @@ export async function importKeys(done) {
   const progress = h('p.soft', { role: 'status' });
   const applied = await ask({
     title: 'Import keys', action: 'Import',
-    body: [field('File', file, 'Lines such as {"put":{"key":"a","value":"1"}}, as an export has them. Keys that exist get the new value.'), progress],
+    body: [field('File', file, 'The file has the format of an export, with lines such as {"put":{"key":"a","value":"1"}}. Existing keys are overwritten.'), progress],
     async act() {
       const lines = (await file.files[0].text()).replace(/^\ufeff/, '').split(/\r?\n/).filter((line) => line.trim());
       return bulk(lines, (written) => fill(progress, `${number(written)} of ${number(lines.length)}`));

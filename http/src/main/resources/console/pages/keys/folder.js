@@ -11,19 +11,19 @@ import { transact } from './value.js';
 const OPERATIONS_MAX = 128;
 
 export function folderView(prefix, { signal, go, reload, back }) {
-  const facts = h('div.facts', loading('The number of keys'));
+  const facts = h('div.facts', loading('the number of keys'));
   let keys = 0;
   const act = (run) => () => run().catch(tell);
   get('/v1/kv', { prefix, count_only: true }, signal).then((answer) => {
     keys = answer.count;
-    fill(facts, h('span', `${count(keys, 'key')} below it`));
+    fill(facts, h('span', `${count(keys, 'key')} with this prefix`));
   }, (problem) => { if (!signal.aborted) fill(facts, failure(problem)); });
 
   async function remove() {
     let revision = 0;
     const done = await confirm({
       title: `Delete ${prefix}?`,
-      text: `This deletes ${count(keys, 'key')}${keys > 10_000 ? ', in several steps,' : ' at once'} for everybody who reads them. It can be undone while the history reaches back.`,
+      text: `This deletes ${count(keys, 'key')}${keys > 10_000 ? ' in several steps' : ' at once'}. You can undo the deletion until the history is compacted.`,
       action: `Delete ${count(keys, 'key')}`,
       async act() {
         ({ revision } = await get('/v1/kv', { prefix, limit: 1, keys_only: true }));
@@ -40,7 +40,7 @@ export function folderView(prefix, { signal, go, reload, back }) {
     const name = h('input', { value: prefix, required: true, spellcheck: 'false' });
     const done = await ask({
       title: `${verb} ${prefix}`, action: verb,
-      body: [h('p.soft', verb === 'Copy' ? 'Every key below it is copied.' : 'Every key below it gets a new name.'), field('New beginning', name)],
+      body: [h('p.soft', verb === 'Copy' ? 'Every key with this prefix is copied.' : 'Every key with this prefix is renamed.'), field('New prefix', name)],
       act: () => moveAll(prefix, name.value, verb === 'Rename'),
     });
     if (!done) return;
@@ -52,7 +52,7 @@ export function folderView(prefix, { signal, go, reload, back }) {
   return h('div.folder',
     h('header.title', button('', back, { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(prefix)), facts,
     h('div.actions', button('New key here', () => createKey(prefix, (key) => { go({ key, folder: null }); reload(); }), { icon: 'plus' }),
-      button('Show only this', () => go({ prefix })), button('Copy…', act(() => move('Copy')), { icon: 'copy' }), button('Rename…', act(() => move('Rename'))),
+      button('Show only this prefix', () => go({ prefix })), button('Copy…', act(() => move('Copy')), { icon: 'copy' }), button('Rename…', act(() => move('Rename'))),
       button('Export', act(() => exportKeys(prefix)), { icon: 'download' }), button('Delete…', act(remove), { kind: 'danger' })));
 }
 
@@ -62,16 +62,16 @@ export function folderView(prefix, { signal, go, reload, back }) {
  * @returns { keys, whole }
  */
 async function moveAll(from, to, renames) {
-  if (to.startsWith(from) || from.startsWith(to)) throw new Error('One of the two names begins with the other; choose another name.');
-  if ((await get('/v1/kv', { prefix: to, count_only: true })).count) throw new Error(`There are keys below ${to} already. Nothing was changed.`);
+  if (to.startsWith(from) || from.startsWith(to)) throw new Error('One prefix begins with the other. Choose a different prefix.');
+  if ((await get('/v1/kv', { prefix: to, count_only: true })).count) throw new Error(`Keys with the prefix ${to} already exist. Nothing was changed.`);
   const items = [];
   for (let after = null, more = true; more;) {
     const page = await get('/v1/kv', { prefix: from, base64: true, limit: 1000, after });
     items.push(...page.items);
     ({ next: after, more } = page);
-    if (items.length > 100_000) throw new Error('These are more than 100,000 keys; export and import them instead.');
+    if (items.length > 100_000) throw new Error('The prefix has more than 100,000 keys. Export and import them instead.');
   }
-  if (!items.length) throw new Error(`There is no key below ${from}.`);
+  if (!items.length) throw new Error(`No key has the prefix ${from}.`);
   const put = (item) => ({ put: { key: to + item.key.slice(from.length), value_base64: item.value_base64, content_type: item.content_type, ...(renames && item.lease && { lease: item.lease }) } });
   const remove = (item) => ({ delete: { key: item.key } });
   if (items.length * (renames ? 2 : 1) <= OPERATIONS_MAX) {
@@ -83,8 +83,8 @@ async function moveAll(from, to, renames) {
     return { keys: items.length, whole: true };
   }
   const sure = await confirm({
-    title: 'One by one?', action: 'Go on',
-    text: `A transaction holds ${renames ? OPERATIONS_MAX / 2 : OPERATIONS_MAX} of these keys, and there are ${number(items.length)}. They would be written one after the other, and readers see the steps between.`,
+    title: 'Write the keys one by one?', action: 'Continue',
+    text: `A transaction can hold ${renames ? OPERATIONS_MAX / 2 : OPERATIONS_MAX} keys, but the prefix has ${number(items.length)}. The keys will be written one at a time, so readers can see a partial result.`,
   });
   if (!sure) throw new Error('Nothing was changed.');
   await bulk(items.map(put));

@@ -11,7 +11,7 @@ const PAGE = 30;
 /** @param now the present value, which an older one can replace; of revision 0 when the key is gone. @param restored runs after that */
 export function historyView(key, now, signal, restored) {
   const versions = h('ol.versions', { 'aria-label': 'Versions' });
-  const difference = h('div.difference', loading('The history'));
+  const difference = h('div.difference', loading('the history'));
   const items = [];
   let next = null;
   let shown = 0;
@@ -48,7 +48,7 @@ export function historyView(key, now, signal, restored) {
     fill(difference,
       h('div.about', h('span.soft', `Through ${item.node ?? 'a node'}, ${moment(item.at)}`),
         item.value !== undefined && item.revision !== now.revision && button('Restore this value', () => restore(item))),
-      choice('Compare', [['before', 'With the version before'], ['now', 'With the newest']], other, (which) => { other = which; show(shown); }),
+      choice('Compare', [['before', 'With the previous version'], ['now', 'With the current version']], other, (which) => { other = which; show(shown); }),
       diff(textOf(before), textOf(after), [before ? `Revision ${before.revision}` : 'Before', `Revision ${after.revision}`]));
   }
 

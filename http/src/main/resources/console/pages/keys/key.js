@@ -22,7 +22,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
   const notice = h('div', { role: 'status' });
   const facts = h('div.facts');
   const tools = h('div.actions');
-  const content = h('div.content', loading('The value'));
+  const content = h('div.content', loading('the value'));
   let tab = params.get('tab') ?? '';
   let now = null;
   let draft = null;
@@ -45,7 +45,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
       now = drafts.get(key)?.read ?? read;
       draw();
       if (now.revision !== read.revision) warn();
-      if (changed) fill(notice, h('p.notice', 'Somebody has just changed this key; this is the new value.'));
+      if (changed) fill(notice, h('p.notice', 'Somebody has just changed this key. The new value is shown.'));
     } catch (problem) {
       if (signal.aborted) return;
       if (problem.type !== 'no-such-key') fill(content, failure(problem, load));
@@ -62,12 +62,12 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
     fill(facts);
     fill(tools);
     fill(tabs);
-    fill(content, empty('There is no such key', 'It was deleted, has expired with its lease, or never was.', button('Create it', () => createKey(key, load), { kind: 'primary' })),
+    fill(content, empty('Key not found', 'The key was deleted, expired with its lease, or never existed.', button('Create it', () => createKey(key, load), { kind: 'primary' })),
       historyView(key, { revision: 0 }, signal, () => { load(); reload(); }));
   }
 
   function warn() {
-    fill(notice, h('p.notice.warn', 'Somebody changed this key while you edit it.', button('Compare', async () => {
+    fill(notice, h('p.notice.warn', 'Somebody changed this key while you were editing it.', button('Compare', async () => {
       if (await saveOver(key, asBefore(draft.value, now.text), now)) saved();
     })));
   }
@@ -85,7 +85,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
       fill(content, historyView(key, now, signal, load));
     } else if (now.text === null) {
       fill(tools, more());
-      fill(content, empty('This value is no text', `${bytes(now.size)} that are not UTF-8.`, button('Download', () => saveFile(now.blob, key), { icon: 'download' })));
+      fill(content, empty('Binary value', `The value has ${bytes(now.size)} and is not valid UTF-8.`, button('Download', () => saveFile(now.blob, key), { icon: 'download' })));
     } else if (drafts.has(key)) edit();
     else read();
   }
@@ -106,7 +106,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
       draft.value = indented(draft.value);
       keep(draft.value);
     };
-    fill(tools, json && button('Format', format), button('Cancel', () => { drafts.delete(key); draft = null; now = null; load(); }), button('Save', () => save(false), { kind: 'primary', title: 'Ctrl+S saves and goes on' }));
+    fill(tools, json && button('Format', format), button('Cancel', () => { drafts.delete(key); draft = null; now = null; load(); }), button('Save', () => save(false), { kind: 'primary', title: 'Ctrl+S saves and keeps the editor open' }));
     draft.node.addEventListener('keydown', (event) => {
       if (event.key !== 's' || !(event.ctrlKey || event.metaKey)) return;
       event.preventDefault();
@@ -119,7 +119,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
   async function save(goOn) {
     if (saving) return;
     const fault = /json/.test(now.type) && draft.fault;
-    if (fault && !(await confirm({ title: 'Save what is no JSON?', text: `Line ${fault.line}: ${fault.message}. Readers that expect ${now.type} may fail.`, action: 'Save anyway' }))) return;
+    if (fault && !(await confirm({ title: 'Save invalid JSON?', text: `Line ${fault.line}: ${fault.message}. Readers that expect ${now.type} may fail.`, action: 'Save anyway' }))) return;
     saving = true;
     try {
       if (await saveOver(key, asBefore(draft.value, now.text), now)) await saved(goOn);
@@ -148,7 +148,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
 
   async function remove() {
     const before = now;
-    const done = await confirm({ title: `Delete ${key}?`, text: 'Whoever reads it finds nothing from then on. The history keeps its value.', action: 'Delete', act: () => deleteKey(key, before.revision) });
+    const done = await confirm({ title: `Delete ${key}?`, text: 'Clients will no longer find this key. Its value stays in the history.', action: 'Delete', act: () => deleteKey(key, before.revision) });
     if (!done) return;
     go({ key: null });
     reload();
@@ -172,7 +172,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
 function lease(id, signal) {
   const left = h('span.badge.warn', 'lease');
   let ends = 0;
-  const show = () => { left.textContent = `ends in ${duration(Math.max(0, (ends - Date.now()) / 1000))}`; };
+  const show = () => { left.textContent = `expires in ${duration(Math.max(0, (ends - Date.now()) / 1000))}`; };
   repeat(5000, signal, async () => {
     const found = await get(`/v1/leases/${id}`, {}, signal).catch(() => null);
     if (found) ends = Date.now() + seconds(found.remaining) * 1000;
@@ -189,7 +189,7 @@ function watchers(key, signal) {
       const { items } = await get('/v1/watches', {}, signal);
       const ours = [...streams].filter(({ path, params }) => path === '/v1/watch' && covers(params, key));
       const others = items.filter(({ range }) => covers(range, key)).length - ours.length;
-      fill(note, others > 0 && `watched by ${number(others)} ${others === 1 ? 'client' : 'clients'} here`);
+      fill(note, others > 0 && `watched by ${number(others)} ${others === 1 ? 'client' : 'clients'} on this node`);
     } catch { /* this takes a right of its own, and the value is shown without it */ }
   });
   return note;

@@ -11,9 +11,9 @@ export async function moveKey(verb, key, now, go, reload) {
   const done = await ask({
     title: `${verb} ${key}`, action: verb, body: field('New name', name),
     act: async () => {
-      if (name.value === key) throw new Error('This is the name that it has.');
+      if (name.value === key) throw new Error('Enter a name that differs from the current one.');
       const { items } = await get('/v1/kv', { start: name.value, end: `${name.value}\0`, keys_only: true });
-      if (items[0]?.key === name.value) throw new Error(`There is a key ${name.value} already. Nothing was changed.`);
+      if (items[0]?.key === name.value) throw new Error(`The key ${name.value} already exists. Nothing was changed.`);
       const value = now.text === null ? { value_base64: await base64(now.blob) } : { value: now.text };
       const put = { put: { key: name.value, ...value, content_type: now.type, ...(now.lease && { lease: now.lease }) } };
       await transact([
@@ -44,11 +44,11 @@ export async function createKey(prefix, done) {
   const value = editor({ label: 'Value' });
   const made = await ask({
     title: 'New key', action: 'Create',
-    body: [field('Name', name, 'Slashes make folders.'), h('div.pair', field('Type', type), field('Time to live', ttl, '30s, 5m, 24h')), h('div.field', h('span', 'Value'), value.node)],
+    body: [field('Name', name, 'Use slashes to group keys into folders.'), h('div.pair', field('Type', type), field('Time to live', ttl, 'For example 30s, 5m or 24h')), h('div.field', h('span', 'Value'), value.node)],
     async act() {
-      if (value.json && value.fault) throw new Error('The value is no JSON. Nothing was created.');
+      if (value.json && value.fault) throw new Error('The value is not valid JSON. Nothing was created.');
       await writeKey(name.value, value.value, { type: type.value, revision: 0, ttl: ttl.value || null }).catch((problem) => {
-        throw problem.type === 'precondition-failed' ? new Error(`There is a key ${name.value} already. Nothing was changed.`) : problem;
+        throw problem.type === 'precondition-failed' ? new Error(`The key ${name.value} already exists. Nothing was changed.`) : problem;
       });
       return name.value;
     },

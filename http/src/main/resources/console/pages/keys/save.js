@@ -20,12 +20,12 @@ export async function saveOver(key, text, read) {
     return { ...read, text: '', revision: 0, lease: null };
   });
   return Boolean(await ask({
-    title: theirs.revision ? 'Somebody else changed it' : 'Somebody else deleted it',
+    title: theirs.revision ? 'Somebody else changed this key' : 'Somebody else deleted this key',
     wide: true,
     kind: 'danger',
     action: theirs.revision ? 'Replace theirs with yours' : 'Create it again',
-    body: [h('p', 'Nothing was overwritten. Cancel to go on editing, for example to take over what they changed.'),
-      diff(theirs.text ?? 'This value is no text.', text, [theirs.revision ? `Theirs, revision ${theirs.revision}` : 'Theirs: deleted', 'Yours'])],
+    body: [h('p', 'Nothing was overwritten. Cancel to continue editing, for example to merge their changes.'),
+      diff(theirs.text ?? 'This value is binary.', text, [theirs.revision ? `Theirs, revision ${theirs.revision}` : 'Theirs: deleted', 'Yours'])],
     act: () => writeKey(key, text, theirs),
   }));
 }

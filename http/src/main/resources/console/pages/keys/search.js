@@ -14,7 +14,7 @@ const FOUND_PER_TURN = 500;
 export function searchList({ find, prefix, signal, choose, close }) {
   const found = [];
   const list = longList({
-    label: `Keys with ${find}`, rowHeight: ROW_HEIGHT,
+    label: `Keys that contain ${find}`, rowHeight: ROW_HEIGHT,
     row: (at) => h('div.found', h('div', marked(found[at].key, find)), h('div.soft', found[at].excerpt ? marked(found[at].excerpt.replace(/\s+/g, ' '), find) : 'in the name')),
     onopen: (at) => choose(found[at]),
   });
@@ -44,8 +44,8 @@ export function searchList({ find, prefix, signal, choose, close }) {
         return;
       }
     }
-    if (found.length === 0 && !more) fill(place, empty('Nothing found', `No name and no value has “${find}”${prefix ? ` below ${prefix}` : ''}.`, button('Show the keys again', close)));
-    else tell(summary(), more && button('Go on', run), button('', close, { icon: 'close', kind: 'quiet', label: 'End the search' }));
+    if (found.length === 0 && !more) fill(place, empty('Nothing found', `No name or value contains “${find}”${prefix ? ` below ${prefix}` : ''}.`, button('Show the keys again', close)));
+    else tell(summary(), more && button('Find more', run), button('', close, { icon: 'close', kind: 'quiet', label: 'End the search' }));
   }
   run();
   return place;

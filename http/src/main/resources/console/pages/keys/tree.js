@@ -17,7 +17,7 @@ const PENDING = { pending: true };
 /** @param reveal the key or folder that is chosen; the way to it opens */
 export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
   const root = { folder: prefix, depth: -1, children: [], open: true };
-  const place = h('div.place', loading('Keys'));
+  const place = h('div.place', loading('keys'));
   let rows = [];
   const list = longList({
     label: 'Keys',
@@ -177,7 +177,7 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
 
   function showNothing() {
     fill(place, prefix
-      ? empty('Nothing below this prefix', `No key begins with ${prefix}`, button('Show all keys', () => go({ prefix: null })))
+      ? empty('No keys with this prefix', `No key begins with “${prefix}”.`, button('Show all keys', () => go({ prefix: null })))
       : empty('No keys yet', ['Create the first one here, or from a terminal: ', h('code', 'parley kv put greeting hello')]));
   }
 

@@ -34,7 +34,7 @@ export function deleteKey(key, revision) {
 /** One revision, if nothing has changed since. @returns the revision. @throws Problem */
 export async function transact(compare, success) {
   const answer = await write('POST', '/v1/txn', { body: { compare, success, failure: [] }, headers: AUTHOR });
-  if (!answer.succeeded) throw Object.assign(new Error('Somebody changed one of these keys meanwhile. Nothing was changed.'), { title: 'Changed meanwhile' });
+  if (!answer.succeeded) throw Object.assign(new Error('Somebody changed one of these keys in the meantime. Nothing was changed.'), { title: 'Conflicting change' });
   return answer.revision;
 }
 

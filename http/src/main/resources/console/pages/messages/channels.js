@@ -9,8 +9,8 @@ const OWN = ['control', 'config', 'events', 'telemetry'];
 
 export function channelView({ name, signal, go }) {
   if (!name) {
-    return panel('Channels', h('div.content', opener('Channel', go, 'A channel is there from its first message on.'),
-      h('p.soft', 'The nodes use these: '), h('div.actions', OWN.map((one) => button(one, () => go({ name: one }))))));
+    return panel('Channels', h('div.content', opener('Channel', go, 'A channel is created by its first message.'),
+      h('p.soft', 'The nodes use these channels:'), h('div.actions', OWN.map((one) => button(one, () => go({ name: one }))))));
   }
   const path = `${at('/v1/channels', name)}/messages`;
   const lines = talk(`Messages of ${name}`, 'No messages yet.');
@@ -19,8 +19,8 @@ export function channelView({ name, signal, go }) {
     messages.forEach(add);
     await follow(path, { after: next ?? null }, { signal, told: ({ data }) => data.data !== undefined && add(data) });
   }).catch((problem) => !signal.aborted && tell(problem));
-  const place = panel(name, lines.node, h('div.content', writer('JSON, or a text', (text) => write('POST', path, { body: { data: parsed(text) } }))));
-  place.querySelector('header').append(h('div.end', button('Another channel', () => go({ name: null }))));
+  const place = panel(name, lines.node, h('div.content', writer('Message (JSON or text)', (text) => write('POST', path, { body: { data: parsed(text) } }))));
+  place.querySelector('header').append(h('div.end', button('Open another channel', () => go({ name: null }))));
   return place;
 }
 

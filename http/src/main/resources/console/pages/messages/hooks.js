@@ -2,20 +2,20 @@
 import { at, follow, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { moment } from '../../lib/format.js';
-import { ask, badge, button, confirm, empty, failure, field, menu, panel, table, tell, toast } from '../../lib/parts.js';
+import { ask, badge, button, confirm, empty, failure, field, loading, menu, panel, table, tell, toast } from '../../lib/parts.js';
 
 export function hookView({ signal }) {
-  const list = h('div');
+  const list = h('div', loading('hooks'));
   const failures = new Map();
   let hooks = [];
   const show = () => fill(list, hooks.length === 0
-    ? empty('No hooks yet', 'A hook tells another program what happens here, such as a node that left.')
+    ? empty('No hooks yet', 'A hook posts events to another program, for example when a node leaves the cluster.')
     : table('Hooks', [
       { name: 'Hook', cell: ({ id }) => h('strong', id) },
       { name: 'Event', kind: 'mono', cell: ({ event }) => event },
-      { name: 'To', kind: 'mono', cell: ({ url }) => url },
-      { name: 'Calls', cell: (hook) => calls(hook, failures.get(targetOf(hook.url))) },
-      { name: '', cell: (hook) => menu('', [['Change…', () => edit(hook).then(load)], ['Delete…', () => remove(hook.id).then(load), { icon: 'trash', kind: 'danger' }]], { label: `What to do with ${hook.id}`, kind: 'quiet' }) },
+      { name: 'URL', kind: 'mono', cell: ({ url }) => url },
+      { name: 'Delivery', cell: (hook) => calls(hook, failures.get(targetOf(hook.url))) },
+      { name: '', cell: (hook) => menu('', [['Edit…', () => edit(hook).then(load)], ['Delete…', () => remove(hook.id).then(load), { icon: 'trash', kind: 'danger' }]], { label: `Actions for ${hook.id}`, kind: 'quiet' }) },
     ], hooks));
   async function load() {
     try {
@@ -50,8 +50,8 @@ function targetOf(url) {
 
 function calls({ silent }, failure) {
   if (silent) return badge(silent, 'warn');
-  if (!failure) return badge('as usual', 'good');
-  return h('span', { title: `Since ${moment(failure.at)}. Events wait, and are sent again.` }, badge('no answer, trying again', 'bad'));
+  if (!failure) return badge('working', 'good');
+  return h('span', { title: `Deliveries have failed since ${moment(failure.at)}. The events are kept and will be sent again.` }, badge('failing, will retry', 'bad'));
 }
 
 async function edit(hook) {
@@ -59,8 +59,8 @@ async function edit(hook) {
   const event = h('input', { value: hook.event, required: true });
   const url = h('input', { type: 'url', value: hook.url ?? '', required: true, placeholder: 'https://' });
   const done = await ask({
-    title: hook.id ? `Change ${hook.id}` : 'New hook', action: 'Save',
-    body: [field('Name', id), field('Event', event, 'Such as node_left; * for all.'), field('URL', url, 'Gets each event by POST.')],
+    title: hook.id ? `Edit ${hook.id}` : 'New hook', action: 'Save',
+    body: [field('Name', id), field('Event', event, 'Enter the name of an event, such as node_left, or * for all events.'), field('URL', url, 'Each event is sent to this URL in a POST request.')],
     act: () => write('PUT', at('/v1/hooks', id.value), {
       body: { event: event.value, url: url.value, ...(hook.priority && { priority: hook.priority }) },
       headers: hook.revision ? { 'If-Match': `"${hook.revision}"` } : { 'If-None-Match': '*' },
@@ -70,6 +70,6 @@ async function edit(hook) {
 }
 
 async function remove(id) {
-  const done = await confirm({ title: `Delete ${id}?`, text: 'Events that wait for it are lost.', action: 'Delete', act: () => write('DELETE', at('/v1/hooks', id)) });
+  const done = await confirm({ title: `Delete ${id}?`, text: 'Events that have not been delivered to this hook yet are discarded.', action: 'Delete', act: () => write('DELETE', at('/v1/hooks', id)) });
   if (done) toast(`Deleted ${id}`);
 }

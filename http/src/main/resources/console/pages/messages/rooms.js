@@ -2,7 +2,7 @@
 import { at, follow, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, number } from '../../lib/format.js';
-import { button, failure, field, panel, table, tell } from '../../lib/parts.js';
+import { button, failure, field, loading, panel, table, tell } from '../../lib/parts.js';
 import { opener, talk, writer } from './parts.js';
 
 const USER = 'parley.user';
@@ -12,13 +12,13 @@ export function roomView({ name, signal, go }) {
 }
 
 function rooms(signal, go) {
-  const list = h('div');
+  const list = h('div', loading('rooms'));
   get('/v1/chat/rooms', {}, signal).then(({ rooms: all }) => fill(list, all.length > 0 && table('Rooms', [
     { name: 'Room', cell: ({ room }) => button(room, () => go({ name: room }), { kind: 'link' }) },
     { name: 'Messages', kind: 'number', cell: ({ messages }) => number(messages) },
-    { name: 'Last', cell: ({ last_at: last }) => (last ? ago(last) : '–') },
+    { name: 'Last message', cell: ({ last_at: last }) => (last ? ago(last) : '–') },
   ], all)), (problem) => !signal.aborted && fill(list, failure(problem)));
-  return panel('Rooms', list, h('div.content', opener('Room', go, 'A room is there from its first message on.')));
+  return panel('Rooms', list, h('div.content', opener('Room', go, 'A room is created by its first message.')));
 }
 
 function room(name, signal, go) {

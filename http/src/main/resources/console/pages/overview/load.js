@@ -11,10 +11,10 @@ const millis = (value) => (value < 10 ? `${value.toFixed(1)} ms` : `${number(Mat
 
 /** What is drawn of the answer to /v1/load. */
 const MEASURES = [
-  { title: 'Requests', format: rate, least: 1, of: (load) => load.requests.map((count) => count / load.interval_seconds) },
-  { title: 'Latency', format: millis, least: 1, of: (load) => load.latency_micros.map((micros, at) => (load.requests[at] ? micros / 1000 : null)) },
-  { title: 'Writes', format: rate, least: 1, of: (load) => load.revisions.map((count) => count / load.interval_seconds) },
-  { title: 'Log', format: bytes, least: 1024, of: (load) => load.log_bytes },
+  { title: 'Requests per second', format: rate, least: 1, of: (load) => load.requests.map((count) => count / load.interval_seconds) },
+  { title: 'Mean latency', format: millis, least: 1, of: (load) => load.latency_micros.map((micros, at) => (load.requests[at] ? micros / 1000 : null)) },
+  { title: 'Revisions per second', format: rate, least: 1, of: (load) => load.revisions.map((count) => count / load.interval_seconds) },
+  { title: 'Size of the log', format: bytes, least: 1024, of: (load) => load.log_bytes },
 ];
 
 /** @returns { node, show(loads) }; null stands for a node that did not answer, so that the others keep their colours */
@@ -36,7 +36,7 @@ export function loadCharts() {
           return { name: load.node, colour: load.colour, values: [...Array(length - values.length).fill(null), ...values] };
         }));
       }
-      fill(legend, loads.length > 1 && loads.map((load) => h('span', h('i', { class: `s${load.colour % COLOURS}` }), load.node)));
+      fill(legend, loads.map((load) => h('span', h('i', { class: `s${load.colour % COLOURS}` }), load.node)));
     },
   };
 }

@@ -2,19 +2,20 @@
 import { at, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, bytes, count, moment } from '../../lib/format.js';
-import { badge, confirm, menu, panel, tell, toast } from '../../lib/parts.js';
+import { badge, confirm, loading, menu, meter, panel, tell, toast } from '../../lib/parts.js';
 import { demote, promote, replace } from './voters.js';
 
 const STATES = { ready: 'good', suspected: 'bad', away: 'bad', leaving: 'warn' };
-const COLUMNS = [['Node'], ['State'], ['Version'], ['Revision', 'number'], ['Behind', 'number'], ['Data', 'number'], ['Disk'], ['Joined'], ['']];
+const COLUMNS = [['Node'], ['State'], ['Version'], ['Revision', 'number'], ['Lag', 'number'], ['Data', 'number'], ['Disk'], ['Joined'], ['']];
 
 /** @param changed runs after something was done with a node. @returns { node, show(members, revision, leader), showLoad(id, load) } */
 export function nodeTable(signal, changed) {
   const rows = new Map();
   let shown = [];
   const body = h('tbody');
-  const node = panel('Nodes', h('div.scroll-x', { tabindex: '0', role: 'region', 'aria-label': 'Table of nodes' },
-    h('table', h('thead', h('tr', COLUMNS.map(([name, kind]) => h('th', { scope: 'col', class: kind }, name || h('span.hidden', 'What can be done'))))), body)));
+  const pending = loading('nodes');
+  const node = panel('Nodes', pending, h('div.scroll-x', { tabindex: '0', role: 'region', 'aria-label': 'Table of nodes' },
+    h('table', h('thead', h('tr', COLUMNS.map(([name, kind]) => h('th', { scope: 'col', class: kind }, name || h('span.hidden', 'Actions'))))), body)));
 
   function rowOf(id) {
     if (!rows.has(id)) {
@@ -26,7 +27,7 @@ export function nodeTable(signal, changed) {
         ['Replace this voter…', () => replace(id, shown).then(changed)],
         ['Drain…', () => drain(id).then(changed), { icon: 'moon', kind: 'danger' }],
         ['Remove from the cluster…', () => remove(id).then(changed), { icon: 'trash', kind: 'danger' }],
-      ], { label: `What to do with ${id}`, kind: 'quiet' }));
+      ], { label: `Actions for ${id}`, kind: 'quiet' }));
       rows.set(id, { cells, row: h('tr', cells) });
     }
     return rows.get(id);
@@ -36,6 +37,7 @@ export function nodeTable(signal, changed) {
     node,
     show(members, revision, leader) {
       shown = members;
+      pending.remove();
       [...rows.keys()].filter((id) => !members.some((member) => member.id === id)).forEach((id) => { rows.get(id).row.remove(); rows.delete(id); });
       for (const member of members) {
         const { cells, row } = rowOf(member.id);
@@ -46,8 +48,8 @@ export function nodeTable(signal, changed) {
         fill(cells[2], member.version ?? '–');
         fill(cells[3], applied ?? '–');
         const behind = applied === undefined ? null : Math.max(0, revision - applied);
-        fill(cells[4], behind === null ? '–' : behind === 0 ? h('span.soft', 'current') : count(behind, 'revision'));
-        fill(cells[7], member.since ? h('time', { datetime: member.since, title: moment(member.since) }, ago(member.since)) : 'not here');
+        fill(cells[4], behind === null ? '–' : behind === 0 ? h('span.soft', 'none') : count(behind, 'revision'));
+        fill(cells[7], member.since ? h('time', { datetime: member.since, title: moment(member.since) }, ago(member.since)) : 'not connected');
         if (!row.isConnected) body.append(row);
       }
     },
@@ -59,12 +61,7 @@ export function nodeTable(signal, changed) {
   };
 }
 
-function disk({ free_bytes: free, total_bytes: total }) {
-  const used = 1 - free / total;
-  const bar = h('b');
-  bar.style.width = `${used * 100}%`;
-  return h('div', { class: used > 0.9 ? 'meter low' : 'meter' }, h('span', `${bytes(free)} free of ${bytes(total)}`), h('i', { 'aria-hidden': 'true' }, bar));
-}
+const disk = ({ free_bytes: free, total_bytes: total }) => meter(`${bytes(free)} free of ${bytes(total)}`, 1 - free / total);
 
 /** Starts it and shows its progress where the state stands. */
 async function scrub(id, cell, signal) {
@@ -78,7 +75,7 @@ async function scrub(id, cell, signal) {
       run = await get(path, {}, signal);
     }
     const damaged = run.damaged.length || run.digest !== 'matches';
-    toast(damaged ? `${id} has found damage: ${run.damaged.map((one) => one.file).join(', ') || `digest ${run.digest}`}` : `${id} is sound: ${count(run.files, 'file')}, ${bytes(run.bytes)}, and the digest matches`, damaged ? 'bad' : 'good');
+    toast(damaged ? `The scrub of ${id} found damage: ${run.damaged.map((one) => one.file).join(', ') || `digest ${run.digest}`}` : `The scrub of ${id} found no damage in ${count(run.files, 'file')} (${bytes(run.bytes)}), and the digest matches`, damaged ? 'bad' : 'good');
   } catch (problem) {
     tell(problem);
   }
@@ -88,7 +85,7 @@ async function scrub(id, cell, signal) {
 async function drain(id) {
   const done = await confirm({
     title: `Drain ${id}?`,
-    text: `${id} goes on serving, but says that it is not ready, and gives up leadership and processes. It takes new work again after a restart.`,
+    text: `${id} continues to serve requests, but reports that it is not ready, and hands over its leadership and its processes. It accepts new work again after a restart.`,
     action: 'Drain',
     act: () => write('POST', `${at('/v1/members', id)}:drain`),
   });
@@ -98,7 +95,7 @@ async function drain(id) {
 async function remove(id) {
   const done = await confirm({
     title: `Remove ${id}?`,
-    text: `This is for a node that will not return. It is refused while ${id} is alive. The log is then no longer kept for it.`,
+    text: `Remove a node only if it will not return. The cluster stops keeping log entries for it. ${id} cannot be removed while it is running.`,
     action: 'Remove',
     act: () => write('DELETE', at('/v1/members', id)),
   });

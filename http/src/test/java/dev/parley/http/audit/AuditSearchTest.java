@@ -26,7 +26,8 @@ final class AuditSearchTest {
 
     /** The id is the request's time and revision too. */
     private static AuditEntry request(long id, String user, String object, int status) {
-        return new AuditEntry.Answered(id, user, "10.0.0.7", "PUT", "/v1/kv/<key>", List.of(object), false, status, id, "r");
+        return new AuditEntry.Answered(
+                id, user, "10.0.0.7", "PUT", "/v1/kv/<key>", List.of(object), false, status, id, "r");
     }
 
     private static AuditQuery containing(String text, Optional<Cursor> before, int limit) {
@@ -90,8 +91,8 @@ final class AuditSearchTest {
             Files.writeString(log, Files.readString(log).replace("eve", "ann").replace("\n", "\r\n"));
 
             Optional<Instant> until = Optional.of(Instant.ofEpochMilli(7));
-            AuditPage page =
-                    AuditSearch.run(files, new AuditQuery(Optional.of("ann"), "ORDERS", true, until, Optional.empty(), 10));
+            AuditPage page = AuditSearch.run(
+                    files, new AuditQuery(Optional.of("ann"), "ORDERS", true, until, Optional.empty(), 10));
             assertEquals(List.of(7L, 2L, 1L), ids(page));
             assertEquals(1, page.damaged());
         }

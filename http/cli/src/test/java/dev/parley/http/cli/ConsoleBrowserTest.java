@@ -19,6 +19,9 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica.Result;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +59,8 @@ final class ConsoleBrowserTest {
     private static final int WIRE_BYTES_MAX = 400_000;
 
     /** Behind "g", of pages whose first one opens another. */
-    private static final Map<String, String> LETTERS = Map.of("Coordination", "l", "Proof", "r");
+    private static final Map<String, String> LETTERS =
+            Map.of("Coordination", "l", "Leases", "e", "Proof", "r", "Audit log", "u");
 
     /** Hints of other fields mention stages, too. */
     private static final Pattern STAGES = Pattern.compile("^Stages");
@@ -107,6 +111,12 @@ final class ConsoleBrowserTest {
 
     private Locator value() {
         return page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName("Value"));
+    }
+
+    /** A field of the open dialog, by the start of its label, which is followed by its hint. */
+    private Locator textbox(String label) {
+        return dialog().getByRole(
+                        AriaRole.TEXTBOX, new Locator.GetByRoleOptions().setName(Pattern.compile("^" + label)));
     }
 
     private void choose(String command) {
@@ -160,12 +170,26 @@ final class ConsoleBrowserTest {
             assertThat(page.getByRole(AriaRole.ROW, new Page.GetByRoleOptions().setName(node)))
                     .containsText("ready");
         }
-        button("What to do with n3").click();
+        button("Actions for n3").click();
         choose("Scrub");
-        assertThat(page.getByText("n3 is sound")).isVisible();
+        assertThat(page.getByText("The scrub of n3 found no damage")).isVisible();
+        Locator events = page.getByRole(AriaRole.LIST, new Page.GetByRoleOptions().setName("Events"));
+        assertThat(events).containsText("Node n3 joined the cluster");
+        assertThat(events).not().containsText("undefined");
+        assertThat(page.getByRole(AriaRole.FIGURE).first()).containsText("Scale: 0 to");
         assertReadable(page);
 
-        for (String title : List.of("Keys", "Configuration", "Coordination", "Processes", "Messages", "Proof")) {
+        for (String title : List.of(
+                "Keys",
+                "Configuration",
+                "Coordination",
+                "Leases",
+                "Processes",
+                "Quotas",
+                "Access",
+                "Audit log",
+                "Messages",
+                "Proof")) {
             page.keyboard().press("g");
             page.keyboard()
                     .press(LETTERS.getOrDefault(title, title.substring(0, 1).toLowerCase(Locale.ROOT)));
@@ -191,7 +215,7 @@ final class ConsoleBrowserTest {
         assertThat(value()).hasValue("{\n  \"id\": 12345678901234567890\n}");
         value().fill("{\"day\": 2}");
         others("PUT", "/v1/kv/edit/limits", "{\"day\": 3}");
-        assertThat(page.getByText("Somebody changed this key while you edit it."))
+        assertThat(page.getByText("Somebody changed this key while you were editing it."))
                 .isVisible();
 
         button("Save").click();
@@ -250,12 +274,12 @@ final class ConsoleBrowserTest {
         others("PUT", "/v1/kv/tree/a", "<img src=x onerror=alert(1)>");
         others("PUT", "/v1/kv/tree/b/%3Cb%3Ec", "2");
         visit("keys?folder=tree/");
-        assertThat(page.getByText("2 keys below it")).isVisible();
+        assertThat(page.getByText("2 keys with this prefix")).isVisible();
         button("Copy…").click();
-        page.getByLabel("New beginning").fill("wood/");
+        page.getByLabel("New prefix").fill("wood/");
         button("Copy").click();
         assertThat(page.getByText("Copied 2 keys in one revision")).isVisible();
-        assertThat(page.getByText("2 keys below it")).isVisible();
+        assertThat(page.getByText("2 keys with this prefix")).isVisible();
         button("Delete…").click();
         button("Delete 2 keys").click();
         assertThat(button("Undo")).isVisible();
@@ -432,13 +456,159 @@ final class ConsoleBrowserTest {
     @DisplayName("who holds a lock is shown, and loses it when somebody releases it")
     void aLockIsReleased() {
         others("POST", "/v1/locks/nightly-report", "{\"owner\":\"ann\",\"ttl\":\"1h\"}");
+        others("POST", "/v1/semaphores/pool", "{\"owner\":\"bob\",\"ttl\":\"1h\",\"limit\":3}");
+        others("POST", "/v1/elections/scheduler", "{\"candidate\":\"a\",\"ttl\":\"1h\",\"value\":\"<b>a</b>:8080\"}");
         visit("coordination");
+        assertThat(row("pool")).containsText("1 of 3 permits in use");
+        assertThat(row("scheduler")).containsText("<b>a</b>:8080");
         assertThat(button("Release nightly-report of ann")).isVisible();
         assertReadable(page);
         button("Release nightly-report of ann").click();
         button("Release").click();
         assertThat(page.getByText("Nobody holds a lock.")).isVisible();
         assertTrue(read("/v1/locks").contains("\"items\":[]"));
+    }
+
+    @Test
+    @DisplayName(
+            "a role, a user and a token are created and removed, and the audit log merges that with the requests to another node")
+    void aUserAndATokenAreCreatedAndFoundInTheAuditLog() {
+        visit("access?view=roles");
+        button("New role").click();
+        textbox("Name").fill("carol-app");
+        textbox("Permissions").fill("read key <b>/*\n\neat key *");
+        button("Create").click();
+        assertThat(dialog()).containsText("“eat key *” is not a valid permission");
+        textbox("Permissions").fill("read key <b>/*\n\n write config orders/* ");
+        button("Create").click();
+        assertThat(row("carol-app").locator("code")).hasText(new String[] {"read key <b>/*", "write config orders/*"});
+
+        button("Users").click();
+        button("New user").click();
+        textbox("Name").fill("carol");
+        dialog().getByLabel("carol-app").check();
+        assertReadable(page);
+        button("Create").click();
+        assertThat(row("carol")).containsText("carol-app");
+        others("PUT", "/v1/access/roles/carol-app", "{\"permissions\":[]}");
+
+        button("Actions for carol").click();
+        choose("Create a token");
+        button("Create").click();
+        String token = dialog().locator("code").textContent();
+        button("Done").click();
+        button("Tokens").click();
+        String id = row("carol").getByRole(AriaRole.CELL).first().textContent();
+        assertTrue(token.contains(id + "_"), token);
+        assertFalse(page.content().contains(token));
+        button("Revoke the token " + id + " of carol").click();
+        button("Revoke").click();
+        assertThat(page.getByText("No tokens")).isVisible();
+
+        visit("audit");
+        page.getByLabel("Containing").fill("CAROL");
+        Pattern newestFirst = Pattern.compile(
+                "(?s)n1.*Revoked a token of carol.*n1.*Created a token for carol.*n3.*Saved the role carol-app"
+                        + ".*n1.*Saved the user carol.*n1.*Saved the role carol-app");
+        ParleyProcess.await("the entries of both nodes", () -> {
+            button("Search").click();
+            assertThat(page.locator("main .loading")).hasCount(0);
+            return newestFirst.matcher(page.locator("main").textContent()).find();
+        });
+        assertReadable(page);
+
+        visit("access");
+        button("Actions for carol").click();
+        choose("Delete");
+        others("PUT", "/v1/access/users/carol", "{\"roles\":[]}");
+        button("Delete").click();
+        assertThat(dialog()).containsText("The user carol was changed by somebody else");
+        button("Cancel").click();
+        assertThat(row("carol")).containsText("None");
+        button("Actions for carol").click();
+        choose("Delete");
+        button("Delete").click();
+        assertThat(page.getByText("No users yet")).isVisible();
+    }
+
+    @Test
+    @DisplayName(
+            "the audit log names a node that cannot be reached, and a page names the permission that its user lacks")
+    void whatCannotBeShownIsExplained() throws IOException {
+        try (TestServer server = TestServer.start();
+                Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            server.node().useNewestFormat();
+            register(server, "n7", notListening.getLocalPort());
+            page.navigate("http://127.0.0.1:" + server.port() + "/console/audit");
+            assertThat(page.getByText("Entries of node n7 are missing from this list."))
+                    .isVisible();
+
+            // The second node's entries arrive after an empty page, and the merged list is taken in two parts.
+            assertEquals("98|7531", page.evaluate("""
+                    async () => {
+                      const { mergedLog } = await import('/console/pages/audit/merge.js');
+                      const pages = { a: [[9, 5], [3]], b: [[], [8], [7, 1]] };
+                      const log = mergedLog(['a', 'b'], async (node) =>
+                        ({ entries: pages[node].shift().map((time) => ({ time })), more: pages[node].length > 0, damaged: 0 }));
+                      return [await log.take(2), await log.take(9)].map((part) => part.map(({ time }) => time).join('')).join('|');
+                    }"""));
+
+            ParleyProcess.await(
+                    "an administrator",
+                    () -> server.put("/v1/access/users/ann", "{\"roles\":[\"root\"]}")
+                                            .status()
+                                    / 100
+                            == 2);
+            server.post("/v1/access/tokens", "{\"user\":\"ann\"}");
+            server.put("/v1/access/users/bob", "{\"roles\":[]}");
+            page.navigate("http://127.0.0.1:" + server.port() + "/console/access?view=tokens");
+            button("New token").click();
+            textbox("User").fill("bob");
+            button("Create").click();
+            String token = dialog().locator("code").textContent();
+            assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
+            ParleyProcess.await("enforcement", () -> server.get("/v1/status").status() == 401);
+
+            page.navigate("http://127.0.0.1:" + server.port() + "/console/access");
+            dialog().getByLabel(Pattern.compile("^Token")).fill(token);
+            page.keyboard().press("Enter");
+            assertThat(page.getByRole(AriaRole.MAIN)).containsText("You need the permission “read access *”");
+        }
+    }
+
+    @Test
+    @DisplayName("a quota is created and shows its usage, and revoking a lease deletes the keys that it lists")
+    void aQuotaIsSetAndALeaseIsRevoked() {
+        String lease = others("POST", "/v1/leases", "{\"ttl\":\"1h\"}").replaceAll(".*\"id\":\"(\\d+)\".*\\s*", "$1");
+        for (String name : List.of("%3Cb%3E", "a", "b", "c")) {
+            others("PUT", "/v1/kv/services/" + name + "?lease=" + lease, "up");
+        }
+        visit("quotas");
+        button("New quota").click();
+        textbox("Prefix").fill("services/");
+        page.getByLabel("Maximum number of keys").fill("5");
+        page.getByLabel("Maximum size").fill("1.5");
+        button("Create").click();
+        assertThat(row("services/*")).containsText("4 of 5 used");
+        assertTrue(read("/v1/quotas/services/*").contains("\"bytes\":1572864"));
+        assertReadable(page);
+        button("Actions for services/*").click();
+        choose("Delete");
+        button("Delete").click();
+        assertThat(page.getByText("No quotas")).isVisible();
+
+        visit("leases");
+        assertThat(row("services/a")).containsText("services/<b>");
+        assertReadable(page);
+        button("Show all 4 keys of the lease " + lease).click();
+        assertThat(dialog()).containsText("services/c");
+        button("Done").click();
+        button("Revoke the lease " + lease).click();
+        assertThat(dialog()).containsText("deletes 4 keys");
+        button("Revoke").click();
+        assertThat(page.getByText("services/a")).hasCount(0);
+        assertEquals(404, others.get(THEIRS, "/v1/kv/services/a").status());
     }
 
     @Test
@@ -451,7 +621,7 @@ final class ConsoleBrowserTest {
         Locator row = page.getByRole(AriaRole.ROW, new Page.GetByRoleOptions().setName("beat"));
         assertThat(row).containsText("running");
         String other = row.textContent().contains("n1") ? "n2" : "n1";
-        button("What to do with beat").click();
+        button("Actions for beat").click();
         choose("Move to another node");
         page.getByRole(AriaRole.COMBOBOX).selectOption(other);
         button("Move").click();
@@ -482,7 +652,7 @@ final class ConsoleBrowserTest {
         others("PUT", "/v1/kv/proof/a", "true");
         others("POST", "/v1/ledgers/orders/entries", "{\"key\":\"o-1\",\"value\":\"created\"}");
         visit("proof?key=proof/a&ledger=orders");
-        assertThat(page.getByText("gave proof/a this value")).isVisible();
+        assertThat(page.getByText("set proof/a to this value")).isVisible();
         assertThat(page.getByText("hashes lead from that revision to the root")).isVisible();
         button("Check").last().click();
         assertThat(page.getByText("in the ledger")).isVisible();
@@ -494,8 +664,8 @@ final class ConsoleBrowserTest {
             route.fulfill(new Route.FulfillOptions().setResponse(answer).setBody("false"));
         });
         page.reload();
-        assertThat(page.getByText("History goes on from the root")).isVisible();
-        assertThat(page.getByText("gave proof/a another value than the node says"))
+        assertThat(page.getByText("The history extends the root")).isVisible();
+        assertThat(page.getByText("set proof/a to a different value than the node returned"))
                 .isVisible();
     }
 
@@ -519,15 +689,22 @@ final class ConsoleBrowserTest {
         assertReadable(page);
     }
 
+    private static void register(TestServer server, String node, int port) {
+        var member = new MemberCommand.RegisterMember(
+                node, new UUID(7, 7), "http://127.0.0.1:" + port, EntryCodec.FORMAT_LEVEL);
+        assertInstanceOf(
+                Result.Decided.class, server.node().replica().submit(Submission.of(member), Duration.ofSeconds(60)));
+    }
+
     private Locator nameCell(String node) {
         return page.getByRole(AriaRole.ROW)
-                .filter(new Locator.FilterOptions().setHas(button("What to do with " + node)))
+                .filter(new Locator.FilterOptions().setHas(button("Actions for " + node)))
                 .getByRole(AriaRole.CELL)
                 .first();
     }
 
     private void changeVoter(String node, String action) {
-        button("What to do with " + node).click();
+        button("Actions for " + node).click();
         choose(action);
         button(action).click();
         assertThat(dialog()).hasCount(0);
@@ -537,14 +714,11 @@ final class ConsoleBrowserTest {
     @DisplayName("a node that will not return is removed on the overview")
     void aNodeThatWillNotReturnIsRemoved() {
         try (TestServer server = TestServer.start()) {
-            var member = new MemberCommand.RegisterMember(
-                    "n7", new UUID(7, 7), "http://127.0.0.1:" + server.port(), EntryCodec.FORMAT_LEVEL);
-            assertInstanceOf(
-                    Result.Decided.class, server.node().replica().submit(Submission.of(member), Duration.ofSeconds(5)));
+            register(server, "n7", server.port());
             page.navigate("http://127.0.0.1:" + server.port() + "/console/");
             Locator row = page.getByRole(AriaRole.ROW, new Page.GetByRoleOptions().setName("n7"));
             assertThat(row).containsText("away");
-            button("What to do with n7").click();
+            button("Actions for n7").click();
             choose("Remove");
             button("Remove").click();
             assertThat(row).hasCount(0);

@@ -164,10 +164,14 @@ final class AuditTrailTest {
 
             var page = enforced.done("GET /v1/members/n1/audit?user=orders&refused&text=AUDIT&limit=1");
             assertEquals("/v1/audit", page.at("/entries/0/route").asText());
-            var older = enforced.done("GET /v1/audit?user=orders&before=" + page.path("next").asText());
+            var older = enforced.done(
+                    "GET /v1/audit?user=orders&before=" + page.path("next").asText());
             assertEquals("{\"entries\":[],\"damaged\":0,\"more\":false,\"next\":null}", older.toString());
             for (String query : List.of("until=yesterday", "before=7", "limit=0")) {
-                assertEquals(400, enforced.send("GET /v1/audit?" + query, enforced.root()).status(), query);
+                assertEquals(
+                        400,
+                        enforced.send("GET /v1/audit?" + query, enforced.root()).status(),
+                        query);
             }
         }
     }

@@ -62,7 +62,8 @@ final class OtherNodeResourceTest {
             server.get("/v1/members/n2/load");
             server.post("/v1/members/n2/scrub", "");
             assertEquals(List.of("POST /v1/members/self:drain", "GET /v1/load", "POST /v1/scrub"), asked);
-            assertEquals(200, server.get("/v1/members/n2/audit?text=a|b%20c&refused").status());
+            assertEquals(
+                    200, server.get("/v1/members/n2/audit?text=a|b%20c&refused").status());
             assertEquals("GET /v1/audit?text=a%7Cb%20c&refused", asked.getLast());
 
             assertEquals("no-such-member", server.get("/v1/members/n3/load").problem());

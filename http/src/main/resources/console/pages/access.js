@@ -1,0 +1,39 @@
+// Access control: users, roles and tokens.
+import { get } from '../lib/api.js';
+import { fill, h } from '../lib/dom.js';
+import { choice, heading } from '../lib/parts.js';
+import { roleView } from './access/roles.js';
+import { tokenView } from './access/tokens.js';
+import { userView } from './access/users.js';
+
+const VIEWS = new Map([['users', ['Users', userView]], ['roles', ['Roles', roleView]], ['tokens', ['Tokens', tokenView]]]);
+
+const NOT_ENFORCED = {
+  off: 'Access control is off, so anyone who can reach a node can do everything.',
+  observe: 'Access control is in observe mode: missing permissions are recorded, but no request is refused.',
+};
+
+export function open({ root, params, signal, go }) {
+  const views = h('span');
+  const actions = h('span');
+  const mode = h('div');
+  const place = h('div.parts');
+  const head = heading('Access', actions);
+  head.querySelector('h1').after(views);
+  root.append(head, mode, place);
+  get('/v1/access', {}, signal).then((access) => fill(mode, NOT_ENFORCED[access.mode]
+    && h('p.notice.warn', h('span', NOT_ENFORCED[access.mode], ' To enforce the permissions, run ', h('code', 'parley access enforce'), '.'))),
+  () => { /* the list below reports the failure */ });
+
+  function update(next) {
+    const name = VIEWS.has(next.get('view')) ? next.get('view') : 'users';
+    const hadFocus = views.contains(document.activeElement);
+    fill(views, choice('View', [...VIEWS].map(([value, [title]]) => [value, title]), name, (view) => go({ view })));
+    if (hadFocus) views.querySelector('[aria-pressed=true]').focus();
+    const { node, create } = VIEWS.get(name)[1](signal);
+    fill(actions, create);
+    fill(place, node);
+  }
+  update(params);
+  return update;
+}

@@ -1,0 +1,38 @@
+// Merges the audit logs of several nodes into one list, newest entry first.
+
+/**
+ * An entry is returned only when every other node has either offered an older one or has no more, so later pages never contain a newer
+ * entry from another node.
+ * @param nodes their names
+ * @param read (node, cursor) resolves to a page of /v1/audit
+ * @returns { take(count), more, logs }; each log is { node, damaged, problem }, and has a problem if its node could not be read
+ */
+export function mergedLog(nodes, read) {
+  const logs = nodes.map((node) => ({ node, entries: [], more: true, next: null, damaged: 0, problem: null }));
+
+  async function refill(log) {
+    try {
+      while (log.more && !log.entries.length) {
+        const { entries, more, next, damaged } = await read(log.node, log.next);
+        Object.assign(log, { entries, more, next, damaged: log.damaged + damaged });
+      }
+    } catch (problem) {
+      Object.assign(log, { problem, more: false });
+    }
+  }
+
+  return {
+    logs,
+    get more() { return logs.some((log) => log.more || log.entries.length > 0); },
+    async take(count) {
+      const taken = [];
+      while (taken.length < count) {
+        await Promise.all(logs.map(refill));
+        const waiting = logs.filter((log) => log.entries.length > 0);
+        if (!waiting.length) break;
+        taken.push(waiting.reduce((newest, log) => (log.entries[0].time > newest.entries[0].time ? log : newest)).entries.shift());
+      }
+      return taken;
+    },
+  };
+}
