@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -173,14 +174,29 @@ final class ContinuousBackupTest {
         follow("--full-every", "1s");
         awaitBackedUp();
         long revision = Long.parseLong(run(0, "kv", "put", "a", "x").strip());
+        // Up to ten seconds after an audited request, the node adds a revision of its own for the root of its audit log.
         ParleyProcess.await(
-                "a later full backup", () -> followerOutput().contains("full backup of revision " + revision + ","));
+                "a later full backup",
+                () -> lastRevision("full backup of", followerOutput()) >= revision,
+                this::followerOutput);
         awaitBackedUp();
         stopThreads();
 
         assertFalse(followerOutput().contains("gap"), this::followerOutput);
         assertTrue(pieces("full-").size() >= 2, this::followerOutput);
-        assertTrue(restore(0).startsWith("restored revision " + revision + " "));
+        assertTrue(lastRevision("restored", restore(0)) >= lastRevision("full backup of", followerOutput()));
+        String exact = run(0, "restore", path("backup"), "--data", path("exact"), "--to-revision=" + revision);
+        assertEquals(revision, lastRevision("restored", exact));
+    }
+
+    /** The highest revision that the output names after these words, or 0. */
+    private static long lastRevision(String words, String output) {
+        return Pattern.compile(words + " revision (\\d+)")
+                .matcher(output)
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .max()
+                .orElse(0);
     }
 
     @ParameterizedTest
@@ -213,7 +229,7 @@ final class ContinuousBackupTest {
 
     private void awaitMoreWrites() {
         int wanted = acknowledged.size() + 100;
-        ParleyProcess.await("writes", () -> acknowledged.size() >= wanted);
+        ParleyProcess.await("writes", () -> acknowledged.size() >= wanted, () -> acknowledged.size() + " of " + wanted);
     }
 
     /** Repeats the request, because a node may be in an election. */
@@ -254,7 +270,7 @@ final class ContinuousBackupTest {
             assertTrue(threads.getFirst().isAlive(), this::followerOutput);
             return Instant.parse(status().path("complete_until").asText(Instant.EPOCH.toString()))
                     .isAfter(now);
-        });
+        }, () -> status() + " " + followerOutput());
         return status().path("revision").asLong();
     }
 

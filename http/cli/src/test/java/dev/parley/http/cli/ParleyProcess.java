@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 
@@ -126,7 +127,7 @@ final class ParleyProcess implements AutoCloseable {
 
     /** Waits for a line on standard output. */
     String awaitLine(Predicate<String> wanted) {
-        awaitClosely("a line", () -> out.stream().anyMatch(wanted) || !process.isAlive());
+        await("a line", () -> out.stream().anyMatch(wanted) || !process.isAlive(), () -> out + " " + err, PAUSE_NANOS);
         return out.stream()
                 .filter(wanted)
                 .findFirst()
@@ -169,19 +170,24 @@ final class ParleyProcess implements AutoCloseable {
 
     /** Asks less often the longer it takes, because to answer takes processor time from the nodes that are waited for. */
     static void await(String what, BooleanSupplier condition) {
-        await(what, condition, 200_000_000);
+        await(what, condition, () -> "");
+    }
+
+    /** @param seen describes the last state, for the message of a timeout */
+    static void await(String what, BooleanSupplier condition, Supplier<String> seen) {
+        await(what, condition, seen, 200_000_000);
     }
 
     /** For a moment that is over soon, or when the condition asserts what must hold all the time until then. */
     static void awaitClosely(String what, BooleanSupplier condition) {
-        await(what, condition, PAUSE_NANOS);
+        await(what, condition, () -> "", PAUSE_NANOS);
     }
 
-    private static void await(String what, BooleanSupplier condition, long pauseNanosMax) {
+    private static void await(String what, BooleanSupplier condition, Supplier<String> seen, long pauseNanosMax) {
         long begun = System.nanoTime();
         while (!condition.getAsBoolean()) {
             long waited = System.nanoTime() - begun;
-            Assertions.assertTrue(waited < PATIENCE.toNanos(), () -> "no " + what + " within " + PATIENCE);
+            Assertions.assertTrue(waited < PATIENCE.toNanos(), () -> "no " + what + " within " + PATIENCE + " " + seen.get());
             LockSupport.parkNanos(Math.clamp(waited / 20, PAUSE_NANOS, pauseNanosMax));
         }
     }
