@@ -30,8 +30,9 @@ enum ManualSetup {
                             directory.resolve("data").resolve("dev").toString()));
             Node node = Node.open(config, BuildVersion.text(), NodeEnvironment.real());
             assertTrue(node.awaitReady(ParleyProcess.PATIENCE), node::missing);
-            awaitLeader(port, "/v1/events?category=leadership", "leader_elected");
-            awaitLeader(port, "/v1/status", "\"role\":\"leader\"");
+            awaitText(port, "/v1/events?category=leadership", "leader_elected");
+            awaitText(port, "/v1/events?category=cluster", "node_joined");
+            awaitText(port, "/v1/status", "\"role\":\"leader\"");
             return node::close;
         }
     },
@@ -42,7 +43,7 @@ enum ManualSetup {
             var cluster =
                     ParleyProcess.start(directory, "cluster", "--nodes", "3", "--port", Integer.toString(port + 1));
             cluster.awaitLine("ready"::equals);
-            awaitLeader(port + 1, "/v1/leader", "\"node\"");
+            awaitText(port + 1, "/v1/leader", "\"node\"");
             return cluster::close;
         }
     },
@@ -60,10 +61,10 @@ enum ManualSetup {
         this.mark = mark;
     }
 
-    /** A program types faster than the first leader is elected, which a node that is ready need not have seen yet, nor told as an event. */
-    private static void awaitLeader(int port, String path, String text) {
+    /** A node can be ready before the first leader is elected and before its first events are listed. A test types faster than that. */
+    private static void awaitText(int port, String path, String text) {
         try (var client = new KvClient()) {
-            ParleyProcess.await("leader", () -> client.get(port, path).body().contains(text));
+            ParleyProcess.await(text + " in " + path, () -> client.get(port, path).body().contains(text));
         }
     }
 
