@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import dev.parley.http.etcd.message.RangeRequest;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,10 +33,20 @@ class StalledClientsTest {
         server.close();
     }
 
-    private void send(byte[] request) throws IOException {
-        Socket client = server.connect();
-        clients.add(client);
-        client.getOutputStream().write(request);
+    /**
+     * Keeps starting clients that send the request and then stall. A fixed number would not do: the put that probes the memory can take it
+     * before a client does, or evict a client if the machine has paused in between.
+     */
+    private void stallUntilMemoryIsFull(byte[] request) {
+        awaitLargePut(503, () -> {
+            try {
+                Socket client = server.connect();
+                clients.add(client);
+                client.getOutputStream().write(request);
+            } catch (IOException refused) {
+                // The node had no memory for this client.
+            }
+        });
     }
 
     private void awaitLargePut(int status, Runnable meanwhile) {
@@ -48,12 +57,10 @@ class StalledClientsTest {
     }
 
     @Test
-    void uploadsThatOnlyTrickleGiveWay() throws IOException {
+    void uploadsThatOnlyTrickleGiveWay() {
         String head = "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + VALUE_BYTES + "\r\n\r\n";
-        for (int i = 0; i < 2; i++) {
-            send((head + "x".repeat(VALUE_BYTES - 10_000)).getBytes(StandardCharsets.US_ASCII));
-        }
-        awaitLargePut(503, () -> {});
+        byte[] upload = (head + "x".repeat(VALUE_BYTES - 10_000)).getBytes(StandardCharsets.US_ASCII);
+        stallUntilMemoryIsFull(upload);
 
         awaitLargePut(201, () -> clients.forEach(StalledClientsTest::sendOneByte));
 
@@ -69,14 +76,12 @@ class StalledClientsTest {
     }
 
     @Test
-    void aGrpcCallThatReadsNothingGivesWay() throws IOException {
+    void aGrpcCallThatReadsNothingGivesWay() {
         assertEquals(201, server.put("/v1/kv/large", VALUE.substring(200_000)).status());
         var range = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("large"))
                 .build();
-        send(GrpcClient.rawCall("/etcdserverpb.KV/Range", range, 1_000));
-        clients.getFirst().getInputStream().readNBytes(1_000); // the response has begun
-        awaitLargePut(503, () -> {});
+        stallUntilMemoryIsFull(GrpcClient.rawCall("/etcdserverpb.KV/Range", range, 1_000));
 
         awaitLargePut(201, () -> {});
 
@@ -91,19 +96,9 @@ class StalledClientsTest {
                     201,
                     server.put("/v1/kv/large/" + i, VALUE.substring(300_000)).status());
         }
-        // A put in flight can take the memory that an export needs, so exports are started until some are stuck.
-        awaitLargePut(503, this::startExport);
+        stallUntilMemoryIsFull("GET /v1/export?prefix=large/ HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
         awaitLargePut(201, () -> {});
         assertEquals(0, server.http().faults());
-    }
-
-    private void startExport() {
-        try {
-            send("GET /v1/export?prefix=large/ HTTP/1.1\r\nHost: localhost\r\n\r\n"
-                    .getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 }

@@ -1,10 +1,10 @@
 package dev.parley.http.cli;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.parley.http.TestPorts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -27,12 +27,15 @@ final class ClusterVotersProcessTest {
     @Tag("extended")
     void aClusterOfOneNodeGrowsToThreeVotersAndRestartsWithThem() {
         try (var client = new KvClient()) {
-            run(() -> assertEquals(201, client.put(port, "greeting", "hello").status()), "--nodes=1");
+            run(() -> assertEquals(201, client.put(port, "greeting?timeout=60s", "hello").status()), "--nodes=1");
             Runnable threeVote = () -> {
                 ParleyProcess.await("three live voters", () -> client.get(port + 2, "/v1/status")
                         .body()
                         .contains("\"voters\":{\"total\":3,\"live\":3,"));
-                assertEquals("hello", client.value(port + 2, "greeting"));
+                // A change of the voters may cause an election, during which reads are refused.
+                KvClient.Answer served = await().until(
+                        () -> client.get(port + 2, "/v1/kv/greeting"), answer -> answer.status() > 0 && answer.status() < 500);
+                assertEquals("hello", served.body());
             };
             run(threeVote, "--nodes=3", "--voters=3");
             run(threeVote, "--nodes=3");
@@ -46,7 +49,7 @@ final class ClusterVotersProcessTest {
             cluster.awaitLine(line -> line.equals("ready"));
             whileReady.run();
             cluster.terminate();
-            assertEquals(0, cluster.awaitExit(Duration.ofSeconds(30)));
+            assertEquals(0, cluster.awaitExit(ParleyProcess.PATIENCE));
         }
     }
 }

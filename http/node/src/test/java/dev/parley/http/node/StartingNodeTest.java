@@ -113,7 +113,7 @@ final class StartingNodeTest {
                 "Bearer " + new ObjectMapper().readTree(made).path("token").asText()
             };
             assertEquals(204, send("PUT /v1/access {\"mode\":\"enforce\"}").statusCode());
-            assertEquals(200, send("GET /v1/backup", ann).statusCode()); // flushes the tables
+            assertEquals(200, send("GET /v1/backup?timeout=60s", ann).statusCode()); // flushes the tables
         }
         try (Node node = start(false)) {
             assertAllRefused();
@@ -142,7 +142,7 @@ final class StartingNodeTest {
             assertEquals(401, send("GET " + CHAT).statusCode());
             assertEquals(204, send("PUT /v1/access {\"mode\":\"off\"}", ann).statusCode());
             // Tables from before this change would rightly keep the next start closed.
-            assertEquals(200, send("GET /v1/backup").statusCode());
+            assertEquals(200, send("GET /v1/backup?timeout=60s").statusCode());
         }
         try (Node node = start(false)) {
             assertEquals(200, send("GET " + CHAT).statusCode(), node::missing);
