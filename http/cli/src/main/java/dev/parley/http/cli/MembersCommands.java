@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code parley members}: the registered nodes. */
 final class MembersCommands {
-    /** A promotion includes copying ZooKeeper's data, which can take longer than the API's default. */
+    /** A change of the voters, which a removal can be too, may include a copy of ZooKeeper's data or an election. */
     private static final String TIMEOUT = "timeout=60s";
 
     private MembersCommands() {}
@@ -131,7 +131,7 @@ final class MembersCommands {
 
         @Override
         public void run() {
-            delete("/v1/members/" + Endpoint.encodeName(id));
+            delete("/v1/members/" + Endpoint.encodeName(id) + "?" + TIMEOUT);
             print(Endpoint.JSON.createObjectNode().put("removed", id), "removed " + id);
         }
     }
