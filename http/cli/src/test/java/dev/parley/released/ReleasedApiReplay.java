@@ -84,7 +84,8 @@ final class ReleasedApiReplay implements AutoCloseable {
 
     /** So that a request more in one story changes no revision in the next. */
     private void raiseRevision(ReleasedApiStory story) throws IOException {
-        // A node may be ready before it leads and before it has joined, and both events carry the revision of their moment.
+        // A node may be ready before it leads and before it has joined, and both events carry the revision of their
+        // moment.
         await(List.of("GET /v1/leader"), List.of("\"leader\""));
         await(List.of("GET /v1/events?category=cluster&limit=1"), List.of("node_joined"));
         long revision = ask(List.of("GET /v1/status")).body().get("revision").asLong();

@@ -96,7 +96,8 @@ class StalledClientsTest {
                     201,
                     server.put("/v1/kv/large/" + i, VALUE.substring(300_000)).status());
         }
-        stallUntilMemoryIsFull("GET /v1/export?prefix=large/ HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        stallUntilMemoryIsFull(
+                "GET /v1/export?prefix=large/ HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
         awaitLargePut(201, () -> {});
         assertEquals(0, server.http().faults());

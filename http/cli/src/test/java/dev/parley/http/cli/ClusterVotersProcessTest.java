@@ -27,14 +27,19 @@ final class ClusterVotersProcessTest {
     @Tag("extended")
     void aClusterOfOneNodeGrowsToThreeVotersAndRestartsWithThem() {
         try (var client = new KvClient()) {
-            run(() -> assertEquals(201, client.put(port, "greeting?timeout=60s", "hello").status()), "--nodes=1");
+            run(
+                    () -> assertEquals(
+                            201,
+                            client.put(port, "greeting?timeout=60s", "hello").status()),
+                    "--nodes=1");
             Runnable threeVote = () -> {
                 ParleyProcess.await("three live voters", () -> client.get(port + 2, "/v1/status")
                         .body()
                         .contains("\"voters\":{\"total\":3,\"live\":3,"));
                 // A change of the voters may cause an election, during which reads are refused.
                 KvClient.Answer served = await().until(
-                        () -> client.get(port + 2, "/v1/kv/greeting"), answer -> answer.status() > 0 && answer.status() < 500);
+                                () -> client.get(port + 2, "/v1/kv/greeting"),
+                                answer -> answer.status() > 0 && answer.status() < 500);
                 assertEquals("hello", served.body());
             };
             run(threeVote, "--nodes=3", "--voters=3");

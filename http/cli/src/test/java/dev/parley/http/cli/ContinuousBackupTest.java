@@ -174,7 +174,8 @@ final class ContinuousBackupTest {
         follow("--full-every", "1s");
         awaitBackedUp();
         long revision = Long.parseLong(run(0, "kv", "put", "a", "x").strip());
-        // Up to ten seconds after an audited request, the node adds a revision of its own for the root of its audit log.
+        // Up to ten seconds after an audited request, the node adds a revision of its own for the root of its audit
+        // log.
         ParleyProcess.await(
                 "a later full backup",
                 () -> lastRevision("full backup of", followerOutput()) >= revision,
@@ -266,11 +267,14 @@ final class ContinuousBackupTest {
     /** Waits until the status file says that the present moment can be restored, and returns its revision. */
     private long awaitBackedUp() {
         Instant now = Instant.now();
-        ParleyProcess.await("a backup of the present", () -> {
-            assertTrue(threads.getFirst().isAlive(), this::followerOutput);
-            return Instant.parse(status().path("complete_until").asText(Instant.EPOCH.toString()))
-                    .isAfter(now);
-        }, () -> status() + " " + followerOutput());
+        ParleyProcess.await(
+                "a backup of the present",
+                () -> {
+                    assertTrue(threads.getFirst().isAlive(), this::followerOutput);
+                    return Instant.parse(status().path("complete_until").asText(Instant.EPOCH.toString()))
+                            .isAfter(now);
+                },
+                () -> status() + " " + followerOutput());
         return status().path("revision").asLong();
     }
 

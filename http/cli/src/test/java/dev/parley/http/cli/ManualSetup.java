@@ -64,7 +64,8 @@ enum ManualSetup {
     /** A node can be ready before the first leader is elected and before its first events are listed. A test types faster than that. */
     private static void awaitText(int port, String path, String text) {
         try (var client = new KvClient()) {
-            ParleyProcess.await(text + " in " + path, () -> client.get(port, path).body().contains(text));
+            ParleyProcess.await(
+                    text + " in " + path, () -> client.get(port, path).body().contains(text));
         }
     }
 

@@ -187,7 +187,8 @@ final class ParleyProcess implements AutoCloseable {
         long begun = System.nanoTime();
         while (!condition.getAsBoolean()) {
             long waited = System.nanoTime() - begun;
-            Assertions.assertTrue(waited < PATIENCE.toNanos(), () -> "no " + what + " within " + PATIENCE + " " + seen.get());
+            Assertions.assertTrue(
+                    waited < PATIENCE.toNanos(), () -> "no " + what + " within " + PATIENCE + " " + seen.get());
             LockSupport.parkNanos(Math.clamp(waited / 20, PAUSE_NANOS, pauseNanosMax));
         }
     }

@@ -48,7 +48,6 @@ final class OpenStreamsTest {
     /** Below the minute after which the server checks all streams anyway, which would hide a missed change. */
     private static final Duration SOON = Duration.ofSeconds(50);
 
-
     private static final String WATCH = "etcdserverpb.Watch/Watch";
 
     /** {@code orders/} as etcd wants it. */
