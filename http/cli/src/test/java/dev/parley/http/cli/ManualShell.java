@@ -41,7 +41,7 @@ final class ManualShell implements AutoCloseable {
         writeCommand(directory.resolve("parley"), "dev.parley.http.cli.Main");
         writeCommand(directory.resolve("bin").resolve("websocat"), Websocat.class.getName());
         // Without a terminal curl would report its progress.
-        Files.writeString(directory.resolve(".curlrc"), "silent\nshow-error\n");
+        Files.writeString(directory.resolve(".curlrc"), "no-progress-meter\n");
         Files.createSymbolicLink(
                 directory.resolve("docs"), Path.of("../..", "docs").toRealPath());
         endOfNodes = setup.start(directory, port);
