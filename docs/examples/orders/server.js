@@ -1,4 +1,5 @@
 // A service that knows nothing of Parley. It reads environment variables, and it cannot start with too large a pool.
+// Its argument is the port to listen on.
 const http = require("node:http");
 
 const pool = Number(process.env.DB_POOL);
@@ -8,4 +9,4 @@ if (!(pool >= 1 && pool <= 100)) {
 }
 
 const server = http.createServer((request, response) => response.end(`pool ${pool}\n`));
-server.listen(0, "127.0.0.1", () => console.log(`serving with a pool of ${pool}`));
+server.listen(Number(process.argv[2] ?? 0), "127.0.0.1", () => console.log(`serving with a pool of ${pool}`));
