@@ -81,7 +81,7 @@ final class DevCommand implements Runnable {
         terminal.out()
                 .println("data   " + config.dataDirectory() + (running.node().isContinued() ? " (continued)" : " (new)")
                         + ", log in " + config.logging().file());
-        if (!running.awaitReady(READY_WITHIN, RunningNode.TELL_AFTER, terminal.err())) {
+        if (!running.awaitReady(READY_WITHIN, RunningNode.tellAfter(terminal), terminal.err())) {
             throw running.abandoned(new CommandFailure(
                     ExitCode.UNAVAILABLE,
                     "not ready after " + READY_WITHIN.toSeconds() + " s: "

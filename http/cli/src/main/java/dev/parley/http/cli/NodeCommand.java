@@ -82,7 +82,8 @@ final class NodeCommand implements Runnable {
         if (endWithStdin) {
             running.endWith(terminal.in());
         }
-        if (running.awaitReady(FOREVER, endWithStdin ? TELL_PARENT_AFTER : RunningNode.TELL_AFTER, terminal.err())) {
+        if (running.awaitReady(
+                FOREVER, endWithStdin ? TELL_PARENT_AFTER : RunningNode.tellAfter(terminal), terminal.err())) {
             terminal.out()
                     .println("ready node=" + running.node().id() + " url="
                             + config.http().advertiseUrl() + " after=" + DevCommand.sinceStart() + "s");

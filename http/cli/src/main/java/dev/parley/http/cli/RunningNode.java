@@ -2,7 +2,9 @@ package dev.parley.http.cli;
 
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.WaitNotice;
 import dev.parley.http.node.Node;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.runtime.HaltOnFault;
@@ -29,7 +31,7 @@ final class RunningNode {
     private static final Duration STOP_WITHIN = Duration.ofMillis(9_500);
 
     /** What a person may have to wait for without a word. */
-    static final Duration TELL_AFTER = Duration.ofSeconds(5);
+    private static final Duration TELL_AFTER = Duration.ofSeconds(5);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
@@ -80,6 +82,11 @@ final class RunningNode {
         } catch (IllegalStateException stopping) {
             // The hook ends the process.
         }
+    }
+
+    /** How long a start may wait for one thing before the user is told. A log gets fewer such lines than a terminal. */
+    static Duration tellAfter(Terminal terminal) {
+        return terminal.errKind() == StreamKind.TERMINAL ? WaitNotice.DELAY : TELL_AFTER;
     }
 
     Node node() {

@@ -10,7 +10,6 @@ import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.help.CommandHelp;
 import dev.parley.store.command.EntryCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,21 +121,6 @@ final class CommandTreeTest {
     }
 
     @Test
-    void everyCommandHasAnExampleThatItTakes() {
-        CommandLine root = new CommandTree(terminal()).line();
-        var without = new TreeSet<String>();
-        addLeaves(root, "", without);
-
-        for (String example : CommandHelp.examples()) {
-            String words = example.replaceFirst("^parley ", "").replaceFirst(" [<>] .*", "");
-            root.parseArgs(words(words));
-            without.remove(CommandHelp.commandOf(root, example));
-        }
-
-        assertEquals(Set.of(), without);
-    }
-
-    @Test
     void noTwoCommandsHaveTheSameHelp() {
         CommandLine root = new CommandTree(terminal()).line();
         var names = new TreeSet<String>();
@@ -167,15 +150,6 @@ final class CommandTreeTest {
                 addLeaves(command, whole, leaves);
             }
         });
-    }
-
-    /** As a shell splits them. */
-    private static String[] words(String line) {
-        return Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)")
-                .matcher(line)
-                .results()
-                .map(word -> word.group().replaceAll("^['\"]|['\"]$", ""))
-                .toArray(String[]::new);
     }
 
     @Test

@@ -32,6 +32,9 @@ class CommandsPageTest {
                 # Commands
 
                 This page shows the help of every `parley` command, as `parley <command> --help` prints it. It is generated from the program.
+
+                A command that has waited two seconds for a node says on standard error what it is waiting for. It does so only if standard error is a
+                terminal, so the output that a script reads does not depend on timing.
                 """);
         append(new CommandTree(terminal).line(), page);
 
