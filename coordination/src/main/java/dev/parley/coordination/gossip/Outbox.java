@@ -5,12 +5,19 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** What waits to be sent on one connection. Takes nothing while there is none, and nothing beyond its bounds. Any thread. */
 final class Outbox {
     private final int messagesMax;
     private final int bytesMax;
     private final Map<Priority, Deque<byte[]>> waiting = new EnumMap<>(Priority.class);
+
+    /** Not a monitor: the JVM wakes a virtual thread from a monitor by way of another thread, which would delay every read index. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private final Condition changed = lock.newCondition();
     private boolean open;
     private int messages;
     private int bytes;
@@ -24,44 +31,64 @@ final class Outbox {
         this.bytesMax = bytesMax;
     }
 
-    synchronized void open() {
-        open = true;
+    void open() {
+        lock.lock();
+        try {
+            open = true;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Forgets what waits, and wakes who waits for it. */
-    synchronized void shut() {
-        open = false;
-        waiting.clear();
-        messages = 0;
-        bytes = 0;
-        notifyAll();
+    void shut() {
+        lock.lock();
+        try {
+            open = false;
+            waiting.clear();
+            messages = 0;
+            bytes = 0;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** @return false when it was not taken */
-    synchronized boolean offer(Priority priority, byte[] message) {
-        if (!open || messages == messagesMax || messages > 0 && bytes + message.length > bytesMax) {
-            return false;
+    boolean offer(Priority priority, byte[] message) {
+        lock.lock();
+        try {
+            if (!open || messages == messagesMax || messages > 0 && bytes + message.length > bytesMax) {
+                return false;
+            }
+            waiting.computeIfAbsent(priority, none -> new ArrayDeque<>()).add(message);
+            messages++;
+            bytes += message.length;
+            changed.signalAll();
+            return true;
+        } finally {
+            lock.unlock();
         }
-        waiting.computeIfAbsent(priority, none -> new ArrayDeque<>()).add(message);
-        messages++;
-        bytes += message.length;
-        notifyAll();
-        return true;
     }
 
     /** Waits for the most urgent message; empty when the outbox is shut. */
-    synchronized Optional<byte[]> take() throws InterruptedException {
-        while (open && messages == 0) {
-            wait();
-        }
-        for (Deque<byte[]> queue : waiting.values()) {
-            byte[] first = queue.poll();
-            if (first != null) {
-                messages--;
-                bytes -= first.length;
-                return Optional.of(first);
+    Optional<byte[]> take() throws InterruptedException {
+        lock.lock();
+        try {
+            while (open && messages == 0) {
+                changed.await();
             }
+            for (Deque<byte[]> queue : waiting.values()) {
+                byte[] first = queue.poll();
+                if (first != null) {
+                    messages--;
+                    bytes -= first.length;
+                    return Optional.of(first);
+                }
+            }
+            return Optional.empty();
+        } finally {
+            lock.unlock();
         }
-        return Optional.empty();
     }
 }
