@@ -52,6 +52,9 @@ public final class HeapShare {
         private final AtomicLong bytes = new AtomicLong();
         private final AtomicBoolean closed = new AtomicBoolean();
 
+        /** Most parts never hold anything, and to look one up in {@link #holders} would compute its identity hash, which is slow. */
+        private volatile boolean hasHeld;
+
         private Part(ClientProgress client) {
             this.client = client;
         }
@@ -81,6 +84,7 @@ public final class HeapShare {
         }
 
         private void count(long more) {
+            hasHeld = true;
             if (bytes.getAndAdd(more) == 0) {
                 client.restartClock();
                 holders.add(this);
@@ -147,8 +151,10 @@ public final class HeapShare {
         }
 
         private void releaseAll() {
-            holders.remove(this);
-            held.addAndGet(-bytes.getAndSet(0));
+            if (hasHeld) {
+                holders.remove(this);
+                held.addAndGet(-bytes.getAndSet(0));
+            }
         }
     }
 
