@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public final class EtcdApi {
     private final EtcdNode node;
-    private Optional<Calls> calls = Optional.empty();
+    private volatile Optional<Calls> calls = Optional.empty();
 
     private record Calls(Map<String, EtcdCall> byPath, Map<String, EtcdCall> byRpc) {}
 
@@ -33,7 +33,16 @@ public final class EtcdApi {
         return Optional.ofNullable(calls().byRpc().get(rpc));
     }
 
-    private synchronized Calls calls() {
+    /** As {@link EtcdCall#isPrompt}. Never waits, so it is false until another call has loaded the classes. */
+    public boolean isPrompt(String rpc) {
+        return calls.isPresent() && byRpc(rpc).filter(EtcdCall::isPrompt).isPresent();
+    }
+
+    private Calls calls() {
+        return calls.orElseGet(this::load);
+    }
+
+    private synchronized Calls load() {
         if (calls.isEmpty()) {
             Map<String, EtcdCall> byPath = new HashMap<>();
             Map<String, EtcdCall> byRpc = new HashMap<>();

@@ -3,8 +3,11 @@ package dev.parley.http.etcd;
 import com.google.protobuf.Message;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.etcd.message.Empty;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -16,8 +19,13 @@ public final class EtcdCall {
     private final Serving serving;
 
     public sealed interface Serving {
-        /** One answer to one request. */
-        record Single(BiFunction<Message, CallScope, UnaryReply> answer) implements Serving {}
+        /**
+         * One answer to one request.
+         *
+         * @param deferred serves the same call without blocking a thread; only the most frequent calls have it
+         */
+        record Single(BiFunction<Message, CallScope, UnaryReply> answer, Optional<Deferred> deferred)
+                implements Serving {}
 
         /**
          * @param admit refuses the caller, or returns what serves the stream. It may take the client's first message from the exchange, and
@@ -32,6 +40,13 @@ public final class EtcdCall {
         }
     }
 
+    /**
+     * @param begin hands the request to the replica
+     * @param isReady whether {@code begin} returns without waiting, which it may not do in a new cluster
+     */
+    public record Deferred(
+            BiFunction<Message, CallScope, CompletableFuture<PendingReply>> begin, BooleanSupplier isReady) {}
+
     private EtcdCall(String path, String rpc, Message request, Serving serving) {
         this.path = path;
         this.rpc = rpc;
@@ -41,18 +56,31 @@ public final class EtcdCall {
 
     static <Q extends Message> EtcdCall single(
             String path, String rpc, Q type, CallNeeds<Q> needs, BiFunction<Q, CallScope, ? extends Message> answer) {
-        return unary(path, rpc, type, needs, (sent, scope) -> new UnaryReply.Whole(answer.apply(sent, scope)));
+        var whole = admitted(rpc, needs, answer).<UnaryReply>andThen(UnaryReply.Whole::new);
+        return new EtcdCall(path, rpc, type, new Serving.Single(whole, Optional.empty()));
     }
 
-    /** As {@link #single}, for a call whose response may have to be streamed. */
+    /** As {@link #single}, for a call that can be {@link Deferred}. */
+    static <Q extends Message> EtcdCall deferred(
+            String path,
+            String rpc,
+            Q type,
+            CallNeeds<Q> needs,
+            BiFunction<Q, CallScope, CompletableFuture<PendingReply>> begin,
+            BooleanSupplier isReady) {
+        var deferred = new Deferred(admitted(rpc, needs, begin), isReady);
+        var blocking = deferred.begin().andThen(pending -> pending.join().make().get());
+        return new EtcdCall(path, rpc, type, new Serving.Single(blocking, Optional.of(deferred)));
+    }
+
     @SuppressWarnings("unchecked") // whoever reads the request makes it of this very type
-    static <Q extends Message> EtcdCall unary(
-            String path, String rpc, Q type, CallNeeds<Q> needs, BiFunction<Q, CallScope, UnaryReply> answer) {
-        return new EtcdCall(path, rpc, type, new Serving.Single((sent, scope) -> {
+    private static <Q extends Message, R> BiFunction<Message, CallScope, R> admitted(
+            String rpc, CallNeeds<Q> needs, BiFunction<Q, CallScope, R> serve) {
+        return (sent, scope) -> {
             needs.admit(scope.caller(), rpc);
             needs.require(scope.caller(), (Q) sent);
-            return answer.apply((Q) sent, scope);
-        }));
+            return serve.apply((Q) sent, scope);
+        };
     }
 
     /** Many answers to one request. A client that sends none asks for the default, which is judged as any other. */
@@ -120,6 +148,14 @@ public final class EtcdCall {
     /** The default of the message that it takes. */
     public Message request() {
         return request;
+    }
+
+    /** Whether the call can begin on a thread that must not wait. */
+    public boolean isPrompt() {
+        return serving instanceof Serving.Single single
+                && single.deferred()
+                        .filter(deferred -> deferred.isReady().getAsBoolean())
+                        .isPresent();
     }
 
     public Serving serving() {

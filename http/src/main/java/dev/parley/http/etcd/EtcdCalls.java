@@ -70,22 +70,28 @@ final class EtcdCalls {
         CallNeeds<RangeRequest> toReadRange =
                 CallNeeds.toRead(asked -> List.of(read(KeyRequests.range(asked.getKey(), asked.getRangeEnd()))));
         return List.of(
-                EtcdCall.unary("kv/range", service + "Range", range, toReadRange, keys::range),
-                EtcdCall.single(
-                        "kv/put", service + "Put", PutRequest.getDefaultInstance(), CallNeeds.ofCommands(), keys::put),
+                EtcdCall.deferred("kv/range", service + "Range", range, toReadRange, keys::range, keys::isReady),
+                EtcdCall.deferred(
+                        "kv/put",
+                        service + "Put",
+                        PutRequest.getDefaultInstance(),
+                        CallNeeds.ofCommands(),
+                        keys::put,
+                        keys::isReady),
                 EtcdCall.single(
                         "kv/deleterange",
                         service + "DeleteRange",
                         DeleteRangeRequest.getDefaultInstance(),
                         CallNeeds.ofCommands(),
                         keys::deleteRange),
-                EtcdCall.unary(
+                EtcdCall.deferred(
                         "kv/txn",
                         service + "Txn",
                         TxnRequest.getDefaultInstance(),
                         // One that only reads becomes no command.
                         CallNeeds.toChange(transaction -> CommandNeeds.ofKeys(KeyRequests.transaction(transaction))),
-                        keys::transaction),
+                        keys::transaction,
+                        keys::isReady),
                 EtcdCall.single(
                         "kv/compaction",
                         service + "Compact",

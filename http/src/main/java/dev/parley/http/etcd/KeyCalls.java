@@ -23,6 +23,8 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,9 +48,17 @@ final class KeyCalls {
         this.headers = headers;
     }
 
-    UnaryReply range(RangeRequest request, CallScope scope) {
+    /** See {@link EtcdCall.Deferred#isReady}. */
+    boolean isReady() {
+        return store.hasRevision();
+    }
+
+    CompletableFuture<PendingReply> range(RangeRequest request, CallScope scope) {
         RangeRead read = KeyRequests.read(request);
-        return ranges.range(store.open(request.getSerializable(), scope), read, scope);
+        boolean isOneKey = request.getRangeEnd().isEmpty();
+        return store.beginRead(request.getSerializable(), scope)
+                .thenApply(reading ->
+                        new PendingReply(() -> ranges.range(StateAccess.viewOf(reading), read, scope), isOneKey));
     }
 
     void rangeStream(RangeRequest request, EtcdExchange exchange) {
@@ -57,7 +67,7 @@ final class KeyCalls {
     }
 
     /** One without options is an ordinary put, which takes less of the log, unless its value is larger than those may be. */
-    PutResponse put(PutRequest request, CallScope scope) {
+    CompletableFuture<PendingReply> put(PutRequest request, CallScope scope) {
         requireSmall(request);
         Request.Put put = KeyRequests.put(request);
         boolean ordinary = !put.previous()
@@ -66,9 +76,10 @@ final class KeyCalls {
                         .isPresent()
                 && put.lease().isPresent();
         if (!ordinary) {
-            StateAccess.Done done = store.submit(EtcdTransaction.of(put), scope);
-            Response.Put response = (Response.Put) only(done);
-            return KeyAnswers.put(headers.at(response.revision()), response);
+            return write(EtcdTransaction.of(put), scope, done -> {
+                Response.Put response = (Response.Put) only(done);
+                return KeyAnswers.put(headers.at(response.revision()), response);
+            });
         }
         long lease = put.lease().orElseThrow();
         var command = new Command.Put(
@@ -77,13 +88,20 @@ final class KeyCalls {
                 EtcdTransaction.CONTENT_TYPE,
                 lease == 0 ? new LeaseChoice.None() : new LeaseChoice.Existing(lease),
                 Precondition.NONE);
-        return switch (store.submit(command, scope).outcome()) {
+        return write(command, scope, done -> switch (done.outcome()) {
             case Outcome.Stored stored ->
                 PutResponse.newBuilder()
                         .setHeader(headers.at(stored.revision()))
                         .build();
             case Outcome.Done other -> throw StateAccess.unexpected(other);
-        };
+        });
+    }
+
+    private CompletableFuture<PendingReply> write(
+            Command command, CallScope scope, Function<StateAccess.Done, Message> response) {
+        return store.begin(command, scope, scope.timeout())
+                .thenApply(result ->
+                        new PendingReply(() -> new UnaryReply.Whole(response.apply(StateAccess.done(result))), true));
     }
 
     private static Response only(StateAccess.Done done) {
@@ -121,18 +139,21 @@ final class KeyCalls {
         }
     }
 
-    UnaryReply transaction(TxnRequest request, CallScope scope) {
+    CompletableFuture<PendingReply> transaction(TxnRequest request, CallScope scope) {
         if (request.getSerializedSize() > TRANSACTION_BYTES_MAX) {
             throw EtcdFailure.tooLarge();
         }
         EtcdTransaction transaction = KeyRequests.transaction(request);
         if (transaction.onlyReads()) {
             store.requireWithinLimits(transaction);
-            return ranges.transaction(store.open(KeyRequests.isSerializable(request), scope), transaction, scope);
+            return store.beginRead(KeyRequests.isSerializable(request), scope)
+                    .thenApply(reading -> new PendingReply(
+                            () -> ranges.transaction(StateAccess.viewOf(reading), transaction, scope), false));
         }
-        StateAccess.Done done = store.submit(transaction, scope);
-        return new UnaryReply.Whole(
-                KeyAnswers.transaction(headers.at(done.revision()), (EtcdTransactionDone) done.outcome()));
+        return write(
+                transaction,
+                scope,
+                done -> KeyAnswers.transaction(headers.at(done.revision()), (EtcdTransactionDone) done.outcome()));
     }
 
     /** Giving up what is given up already is no error of the store, but one of etcd. */

@@ -76,13 +76,27 @@ final class StateAccess {
 
     /** The newest state. The caller closes it. @param stale whether that of this node will do */
     StateView open(boolean stale, CallScope scope) {
+        return viewOf(beginRead(stale, scope).join());
+    }
+
+    /** As {@link #open}, but does not wait. The result must be passed to {@link #viewOf}. */
+    CompletableFuture<Reading> beginRead(boolean stale, CallScope scope) {
         makeFirstRevision(scope);
-        Replica callers = replica(scope);
-        Reading reading = stale ? callers.readStale(0, scope.timeout()) : callers.readLinearizable(0, scope.timeout());
+        CompletableFuture<Reading> reading = new CompletableFuture<>();
+        replica(scope).read(stale, 0, scope.timeout(), reading::complete);
+        return reading;
+    }
+
+    static StateView viewOf(Reading reading) {
         return switch (reading) {
             case Reading.Ready ready -> ready.view();
             case Reading.Unavailable(Replica.Refusal why) -> throw EtcdFailure.of(why);
         };
+    }
+
+    /** Whether {@link #begin} and {@link #beginRead} return without waiting. */
+    boolean hasRevision() {
+        return hasRevision;
     }
 
     /** To clients of etcd, revision 0 is none. Where it cannot be avoided yet, the next call tries again. */

@@ -36,6 +36,9 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     /** Whether the selector goes on watching for input although it has reported some. */
     private volatile boolean staysWatched;
 
+    /** Whether the selector has reported this connection since the last read. */
+    private volatile boolean hasTurn;
+
     /** See {@link #expectNoInput}. */
     private int readsToSkip;
 
@@ -121,7 +124,8 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     @Override
     public @Nullable Runnable onSelected() {
         staysWatched = false; // first, so that whoever begins to wait from now on tells the selector
-        Runnable task = super.onSelected();
+        hasTurn = true;
+        Runnable task = withoutHandOver(super.onSelected());
         if (!isFillInterested()) {
             return isWriteInterested() ? task : null;
         }
@@ -131,6 +135,21 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
             staysWatched = true;
         }
         return task;
+    }
+
+    /**
+     * Jetty can read HTTP/2 with or without blocking, and prefers to wake another thread that takes over the selector. That costs more than
+     * a small call, and {@link GrpcHandler} never blocks.
+     */
+    private @Nullable Runnable withoutHandOver(@Nullable Runnable task) {
+        if (task == null || Invocable.getInvocationType(task) != InvocationType.EITHER || !isHttp2()) {
+            return task;
+        }
+        return Invocable.from(InvocationType.NON_BLOCKING, () -> Invocable.invokeNonBlocking(task));
+    }
+
+    private boolean isHttp2() {
+        return within(getConnection()) instanceof HTTP2Connection;
     }
 
     @Override
@@ -156,9 +175,11 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
 
     @Override
     public int fill(ByteBuffer buffer) throws IOException {
-        if (skipsRead()) {
+        // Jetty reads HTTP/2 until nothing is left, so a fast client could keep the selector to itself.
+        if (skipsRead() || !hasTurn && isHttp2()) {
             return 0;
         }
+        hasTurn = false;
         int filled = super.fill(buffer);
         authority.apply(buffer, filled);
         clock.transferred(filled);

@@ -59,6 +59,16 @@ final class GrpcExchange implements EtcdExchange {
         return scope;
     }
 
+    /** As {@link GrpcReader#hasArrived}. */
+    boolean hasArrived() {
+        return reader.hasArrived();
+    }
+
+    /** As {@link GrpcReader#discard}. */
+    void discardInput() {
+        reader.discard();
+    }
+
     /** As {@link GrpcReader#keepOpen}. */
     void keepOpen() {
         reader.keepOpen();
@@ -88,6 +98,11 @@ final class GrpcExchange implements EtcdExchange {
     /** As {@link GrpcWriter#finish(UnaryReply, Callback)}. */
     void finish(UnaryReply answer, Callback callback) {
         writer.finish(answer, callback);
+    }
+
+    /** As {@link GrpcWriter#reserve}. */
+    Optional<GrpcWriter.LastWrite> reserve(UnaryReply answer, Callback callback) {
+        return writer.reserve(answer, callback);
     }
 
     /** Ends a stream that has sent everything. */

@@ -6,14 +6,16 @@ import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.Trail;
 import dev.parley.http.api.resource.UserLimit;
-import dev.parley.http.etcd.CallScope;
 import dev.parley.http.etcd.EtcdApi;
 import dev.parley.http.etcd.EtcdCall;
 import dev.parley.http.etcd.EtcdCall.Serving;
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.etcd.EtcdFailure.Code;
+import dev.parley.http.etcd.PendingReply;
+import dev.parley.http.etcd.UnaryReply;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Problem;
+import dev.parley.http.message.Request.ClientGone;
 import dev.parley.store.storage.DamagedTables;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -29,6 +31,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves gRPC, which is what a client wants that begins with HTTP/2. Stands behind {@link ApiHandler}, which leaves these requests to it because
  * it writes and reads in ways that only HTTP/1.1 allows.
+ *
+ * <p>A small put, range or transaction begins on the thread that reads from the client, and {@link GrpcBatches} sends its response. Every
+ * other call gets a virtual thread.
  *
  * <p>The authority of a call is not checked, see {@link AuthorityMask}. DNS rebinding needs a browser, and browsers get HTTP/1.1 here.
  */
@@ -57,38 +62,95 @@ final class GrpcHandler extends Handler.Abstract {
             return true;
         }
         request.addIdleTimeoutListener(timeout -> false); // a watch may be silent for long
-        Thread.ofVirtual().name("parley-grpc-request").start(() -> serve(request, response, callback));
+        Call call = new Call(request, response, callback);
+        if (api.isPrompt(call.rpc) && !access.isAuditWaitedFor() && call.exchange.hasArrived()) {
+            call.attempt(call::serve);
+        } else {
+            call.onOwnThread(call::serve);
+        }
         return true;
     }
 
-    private void serve(Request request, Response response, Callback callback) {
-        GrpcProgress progress = new GrpcProgress(request);
-        HeapShare.Part part = heap.part(progress);
-        Optional<EtcdCall> call = api.byRpc(rpcOf(request));
-        LongSupplier nanos = api.node().environment().nanos();
-        long began = nanos.getAsLong();
-        String route = call.map(known -> "/" + known.rpc()).orElse("");
-        Trail trail = access.trail(
-                route,
-                EtcdCall.auditClass(rpcOf(request)),
-                true,
-                () -> new Trail.From(
-                        Request.getRemoteAddr(request),
-                        request.getMethod(),
-                        api.node().environment().requestIds().get()));
-        GrpcExchange exchange = new GrpcExchange(
-                progress.observedRequest(), progress.observed(response), part, api.node(), (status, waited) -> {
-                    boolean isWritten = trail.answered(status);
-                    meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waited);
-                    if (!isWritten && status == HttpStatus.OK_200) {
-                        throw EtcdFailure.of(
-                                Code.UNKNOWN, "the audit log cannot be written; the call may have been done");
-                    }
-                });
-        Callback end = Callback.from(callback, part::close);
-        try {
-            EtcdCall known =
-                    call.orElseThrow(() -> EtcdFailure.of(Code.UNIMPLEMENTED, "unknown method " + rpcOf(request)));
+    /** One call until it is answered. Its steps may run on different threads, one after the other. */
+    private final class Call {
+        private final Request request;
+        private final String rpc;
+        private final GrpcExchange exchange;
+        private final Callback end;
+        private final LongSupplier nanos = api.node().environment().nanos();
+        private final long began = nanos.getAsLong();
+        private String route = "";
+        private Trail trail = Trail.NONE;
+
+        Call(Request request, Response response, Callback callback) {
+            this.request = request;
+            this.rpc = rpcOf(request);
+            GrpcProgress progress = new GrpcProgress(request);
+            HeapShare.Part part = heap.part(progress);
+            this.exchange = new GrpcExchange(
+                    progress.observedRequest(), progress.observed(response), part, api.node(), this::answered);
+            this.end = Callback.from(callback, part::close);
+        }
+
+        private void answered(int status, long waitedNanos) {
+            boolean isWritten = trail.answered(status);
+            meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waitedNanos);
+            if (!isWritten && status == HttpStatus.OK_200) {
+                throw EtcdFailure.of(Code.UNKNOWN, "the audit log cannot be written; the call may have been done");
+            }
+        }
+
+        void onOwnThread(Runnable step) {
+            Thread.ofVirtual().name("parley-grpc-request").start(() -> attempt(step));
+        }
+
+        /** Runs a step, and ends the call if the step fails. */
+        void attempt(Runnable step) {
+            try {
+                step.run();
+            } catch (RuntimeException | Error failure) {
+                fail(failure);
+            }
+        }
+
+        private void fail(Throwable failure) {
+            exchange.discardInput();
+            switch (failure) {
+                case ClientGone gone -> end.succeeded(); // a failure would be answered with an error, and reported
+                case EtcdFailure refusal -> exchange.finish(refusal, end);
+                case Problem problem -> exchange.finish(EtcdFailure.of(problem), end);
+                case DamagedTables damage -> exchange.finish(EtcdFailure.stopped(), end);
+                default -> {
+                    LOG.atError()
+                            .addKeyValue("path", ApiHandler.pathOf(request))
+                            .setCause(failure)
+                            .log("A request failed because of a bug.");
+                    exchange.finish(EtcdFailure.of(Code.INTERNAL, "the fault is in the node's log"), end);
+                }
+            }
+        }
+
+        void serve() {
+            Optional<EtcdCall> known = api.byRpc(rpc);
+            route = known.isPresent() ? ApiHandler.pathOf(request) : "";
+            trail = access.trail(
+                    route,
+                    EtcdCall.auditClass(rpc),
+                    true,
+                    () -> new Trail.From(
+                            Request.getRemoteAddr(request),
+                            request.getMethod(),
+                            api.node().environment().requestIds().get()));
+            EtcdCall call = known.orElseThrow(() -> EtcdFailure.of(Code.UNIMPLEMENTED, "unknown method " + rpc));
+            exchange.authenticated(identify());
+            switch (call.serving()) {
+                case Serving.Single single ->
+                    serve(single, exchange.next(call.request()).orElse(call.request()));
+                case Serving.Stream stream -> serve(stream);
+            }
+        }
+
+        private Caller identify() {
             Optional<ClientEndPoint> client = ClientEndPoint.of(request);
             Caller caller = access.identify(
                     tokenOf(request),
@@ -98,22 +160,51 @@ final class GrpcHandler extends Handler.Abstract {
             if (!caller.user().isEmpty()) {
                 client.ifPresent(connection -> connection.belongTo(() -> caller.take(UserLimit.CONNECTIONS)));
             }
-            exchange.authenticated(caller);
-            serve(known, exchange, end);
-        } catch (dev.parley.http.message.Request.ClientGone gone) {
-            end.succeeded(); // a failure would be answered with an error, and reported
-        } catch (EtcdFailure failure) {
-            exchange.finish(failure, end);
-        } catch (Problem problem) {
-            exchange.finish(EtcdFailure.of(problem), end);
-        } catch (DamagedTables damage) {
-            exchange.finish(EtcdFailure.stopped(), end);
-        } catch (RuntimeException fault) {
-            LOG.atError()
-                    .addKeyValue("path", ApiHandler.pathOf(request))
-                    .setCause(fault)
-                    .log("A request failed because of a bug.");
-            exchange.finish(EtcdFailure.of(Code.INTERNAL, "the fault is in the node's log"), end);
+            return caller;
+        }
+
+        private void serve(Serving.Single single, Message sent) {
+            if (single.deferred().isEmpty()) {
+                exchange.finish(single.answer().apply(sent, exchange.scope()), end);
+                return;
+            }
+            GrpcBatches batches = GrpcBatches.of(request.getConnectionMetaData());
+            single.deferred().get().begin().apply(sent, exchange.scope()).thenAccept(pending -> {
+                if (pending.isBrief() && !access.isAuditWaitedFor()) {
+                    batches.add(() -> prepare(pending));
+                } else {
+                    onOwnThread(() -> exchange.finish(pending.make().get(), end));
+                }
+            });
+        }
+
+        private Optional<GrpcWriter.LastWrite> prepare(PendingReply pending) {
+            try {
+                UnaryReply reply = pending.make().get();
+                Optional<GrpcWriter.LastWrite> write = exchange.reserve(reply, end);
+                if (write.isEmpty()) {
+                    onOwnThread(() -> exchange.finish(reply, end));
+                }
+                return write;
+            } catch (RuntimeException | Error failure) {
+                fail(failure);
+                return Optional.empty();
+            }
+        }
+
+        private void serve(Serving.Stream stream) {
+            Runnable atEnd = api.node().watches().whenStopping(() -> exchange.end(EtcdFailure.stopped()));
+            Runnable forget = access.whileAllowed(exchange.scope().caller(), () -> exchange.end(EtcdFailure.denied()));
+            try {
+                if (stream.lasting()) {
+                    exchange.keepOpen();
+                }
+                stream.serve().accept(exchange);
+            } finally {
+                forget.run();
+                atEnd.run();
+            }
+            exchange.finish(end);
         }
     }
 
@@ -126,30 +217,5 @@ final class GrpcHandler extends Handler.Abstract {
     private static String rpcOf(Request request) {
         String path = ApiHandler.pathOf(request);
         return path.startsWith("/") ? path.substring(1) : path;
-    }
-
-    private void serve(EtcdCall call, GrpcExchange exchange, Callback end) {
-        switch (call.serving()) {
-            case Serving.Single single -> {
-                Message sent = exchange.next(call.request()).orElse(call.request());
-                CallScope scope = exchange.scope();
-                exchange.finish(single.answer().apply(sent, scope), end);
-            }
-            case Serving.Stream stream -> {
-                Runnable atEnd = api.node().watches().whenStopping(() -> exchange.end(EtcdFailure.stopped()));
-                Runnable forget =
-                        access.whileAllowed(exchange.scope().caller(), () -> exchange.end(EtcdFailure.denied()));
-                try {
-                    if (stream.lasting()) {
-                        exchange.keepOpen();
-                    }
-                    stream.serve().accept(exchange);
-                } finally {
-                    forget.run();
-                    atEnd.run();
-                }
-                exchange.finish(end);
-            }
-        }
     }
 }

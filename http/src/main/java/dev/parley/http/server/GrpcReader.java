@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.thread.Invocable;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 /**
  * Reads the messages that the client sends in one call. One may come in several frames of HTTP/2, and several may come in one. One thread
@@ -58,6 +60,29 @@ final class GrpcReader {
     /** From now on the call goes on when the client has sent its last message, until it cancels. Before the first {@link #next}. */
     void keepOpen() {
         isLasting = true;
+    }
+
+    /** Whether the first message has arrived in one piece, so that {@link #next} returns it without waiting. Call it before that. */
+    boolean hasArrived() {
+        Content.Chunk first = request.read();
+        if (first == null || Content.Chunk.isFailure(first)) {
+            return false; // the next read reports the failure again
+        }
+        isAtEnd = first.isLast();
+        if (!first.hasRemaining()) {
+            first.release();
+            return false;
+        }
+        chunk = Optional.of(first);
+        ByteBuffer bytes = first.getByteBuffer();
+        return bytes.remaining() >= GrpcWriter.HEAD_BYTES
+                && bytes.remaining() - GrpcWriter.HEAD_BYTES == bytes.getInt(bytes.position() + 1);
+    }
+
+    /** Releases what was read ahead, for a call that is refused before it reads its message. */
+    void discard() {
+        chunk.ifPresent(Content.Chunk::release);
+        chunk = Optional.empty();
     }
 
     /** As {@link EtcdExchange#next}. */
@@ -159,7 +184,7 @@ final class GrpcReader {
             });
             Content.Chunk next = request.read();
             if (next == null) {
-                request.demand(more::release);
+                request.demand(Invocable.from(InvocationType.NON_BLOCKING, more::release));
                 awaitMore();
             } else if (Content.Chunk.isFailure(next)) {
                 throw new ClientGone(next.getFailure());

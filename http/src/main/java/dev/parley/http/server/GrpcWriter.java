@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,9 +25,11 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.http2.HTTP2Session;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 /**
  * Sends the messages of one call, and in trailers how it ended. Any thread; messages are sent one at a time.
@@ -58,6 +61,7 @@ final class GrpcWriter {
 
     private final Request request;
     private final Response response;
+    private final EndPoint endPoint;
     private final SendWindows windows;
     private final IntSupplier connectionWindow;
     private final int stream;
@@ -76,6 +80,7 @@ final class GrpcWriter {
         this.request = request;
         this.response = response;
         var connection = (HTTP2Connection) request.getConnectionMetaData().getConnection();
+        this.endPoint = connection.getEndPoint();
         HTTP2Session session = connection.getSession();
         this.windows = (SendWindows) session.getFlowControlStrategy();
         this.connectionWindow = session::getSendWindow;
@@ -125,14 +130,18 @@ final class GrpcWriter {
      */
     private void await(Callback.Completable written) {
         if (!isDoneInTime(written)) {
-            var late = new TimeoutException("the client took nothing for 60s");
-            lost.run();
-            request.fail(late); // resets the stream, and fails the write when that has left
-            if (!isDoneInTime(written)) {
-                request.getConnectionMetaData().getConnection().getEndPoint().close(late);
-            }
-            throw new ClientGone(late);
+            throw new ClientGone(dropClient(written));
         }
+    }
+
+    private TimeoutException dropClient(Callback.Completable written) {
+        var late = new TimeoutException("the client took nothing for 60s");
+        lost.run();
+        request.fail(late); // resets the stream, and fails the write when that has left
+        if (!isDoneInTime(written)) {
+            endPoint.close(late);
+        }
+        return late;
     }
 
     private boolean isDoneInTime(Callback.Completable written) {
@@ -187,32 +196,68 @@ final class GrpcWriter {
      * taken its room before, and other answers are small.
      */
     void finish(UnaryReply reply, Callback callback) {
+        Optional<LastWrite> small = reserve(reply, callback);
+        if (small.isPresent()) {
+            small.get().start(() -> {});
+            small.get().await();
+            return;
+        }
         try (reply) {
             switch (reply) {
-                case UnaryReply.Whole(Message message) -> {
-                    if (writeOnlyMessage(framed(message))) {
-                        callback.succeeded();
-                        return;
-                    }
-                }
+                case UnaryReply.Whole(Message message) -> writeInPieces(framed(message));
                 case StreamedReply streamed -> writeStreamed(streamed);
             }
         }
         finish(callback);
     }
 
-    /** @return whether the trailers were sent, too */
-    private boolean writeOnlyMessage(ByteBuffer framed) {
+    /**
+     * Prepares to send the only answer and the trailers in one write. Never waits for the client.
+     *
+     * @return empty if the answer is too large for that at the moment; {@link #finish(UnaryReply, Callback)} can send it then
+     */
+    Optional<LastWrite> reserve(UnaryReply reply, Callback callback) {
+        if (!(reply instanceof UnaryReply.Whole(Message message))) {
+            return Optional.empty();
+        }
         begin();
-        if (!windows.reserve(stream, framed.remaining(), connectionWindow)) {
-            writeInPieces(framed);
-            return false;
+        if (!windows.reserve(stream, HEAD_BYTES + message.getSerializedSize(), connectionWindow)) {
+            return Optional.empty();
         }
         trailers.put(SUCCESS);
-        Callback.Completable written = new Callback.Completable();
-        start(framed, true, written);
-        await(written);
-        return true;
+        return Optional.of(new LastWrite(framed(message), callback));
+    }
+
+    /** A write that ends its call. It holds a part of the connection's window, so it must be started. */
+    final class LastWrite {
+        private final ByteBuffer framed;
+        private final Callback end;
+        private final Callback.Completable written = new Callback.Completable();
+
+        private LastWrite(ByteBuffer framed, Callback end) {
+            this.framed = framed;
+            this.end = end;
+        }
+
+        /** @param then runs when the write has succeeded or failed, on any thread */
+        void start(Runnable then) {
+            GrpcWriter.this.start(framed, true, Callback.from(InvocationType.NON_BLOCKING, () -> {
+                written.succeeded();
+                end.succeeded(); // also if the client is gone; a failure would be answered with an error, and reported
+                then.run();
+            }));
+        }
+
+        boolean isDone() {
+            return written.isDone();
+        }
+
+        /** Waits until the write is over, and drops a client that does not take it. */
+        void await() {
+            if (!isDoneInTime(written)) {
+                dropClient(written);
+            }
+        }
     }
 
     private void writeStreamed(StreamedReply reply) {

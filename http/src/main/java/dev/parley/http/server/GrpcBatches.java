@@ -1,0 +1,68 @@
+package dev.parley.http.server;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.server.ConnectionMetaData;
+
+/**
+ * Builds and sends the small responses of one connection on a single thread. The replica answers many calls at once, and their responses
+ * then share a write to the socket, which costs more than everything else in a small call. Thread-safe.
+ */
+final class GrpcBatches {
+    private static final String ATTRIBUTE = GrpcBatches.class.getName();
+    private static final int BATCH_MAX = 64;
+
+    /** Builds one response. It does not throw, and never waits for the client. */
+    @FunctionalInterface
+    interface Task {
+        /** @return empty if the call was ended in another way */
+        Optional<GrpcWriter.LastWrite> prepare();
+    }
+
+    private final Queue<Task> tasks = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger waiting = new AtomicInteger();
+
+    /** Two threads may race to create the instance; a second one only makes some batches smaller. */
+    static GrpcBatches of(ConnectionMetaData connection) {
+        if (connection.getAttribute(ATTRIBUTE) instanceof GrpcBatches known) {
+            return known;
+        }
+        var created = new GrpcBatches();
+        connection.setAttribute(ATTRIBUTE, created);
+        return created;
+    }
+
+    void add(Task task) {
+        tasks.add(task);
+        if (waiting.getAndIncrement() == 0) {
+            Thread.ofVirtual().name("parley-grpc-responses").start(this::drain);
+        }
+    }
+
+    private void drain() {
+        int taken;
+        do {
+            List<GrpcWriter.LastWrite> batch = new ArrayList<>();
+            for (taken = 0; taken < Math.min(waiting.get(), BATCH_MAX); taken++) {
+                tasks.remove().prepare().ifPresent(batch::add);
+            }
+            if (!batch.isEmpty()) {
+                send(batch);
+            }
+        } while (waiting.addAndGet(-taken) > 0);
+    }
+
+    private static void send(List<GrpcWriter.LastWrite> batch) {
+        // Jetty writes at once if it is idle. While it reports the end of a write, it gathers new frames for the next
+        // one.
+        batch.getFirst().start(() -> batch.subList(1, batch.size()).forEach(write -> write.start(() -> {})));
+        if (!batch.stream().allMatch(GrpcWriter.LastWrite::isDone)) {
+            // This thread must not wait, because the tasks in the queue hold views of the state.
+            Thread.ofVirtual().name("parley-grpc-slow-client").start(() -> batch.forEach(GrpcWriter.LastWrite::await));
+        }
+    }
+}
