@@ -69,6 +69,7 @@ final class AuditSearchTest {
             }
             AuditPage first = AuditSearch.run(files, containing("needle", Optional.empty(), 10));
             assertEquals(List.of(), ids(first));
+            assertEquals(0, first.damaged(), "a line that spans two blocks is read whole");
             assertTrue(first.next().isPresent());
             assertEquals(List.of(1L), ids(AuditSearch.run(files, containing("needle", first.next(), 10))));
         }
