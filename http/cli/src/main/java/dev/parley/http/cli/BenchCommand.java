@@ -1,7 +1,6 @@
 package dev.parley.http.cli;
 
 import dev.parley.coordination.outgoing.UrlHost;
-import dev.parley.http.Nearest;
 import dev.parley.http.cli.bench.Bench;
 import dev.parley.http.cli.bench.BenchAccess;
 import dev.parley.http.cli.bench.BenchPlan;
@@ -20,13 +19,13 @@ import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.PrintingCommand;
 import dev.parley.http.cli.output.ProgressLine;
 import dev.parley.http.node.config.Units;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -59,7 +58,8 @@ final class BenchCommand extends PrintingCommand {
                     "put, get, get-stale, mixed, bulk; lock: acquired and released; events: how many reach clients"
                             + " that watch what 8 others put; watch: streams of one prefix, and how long events take;"
                             + " watch-idle: streams of keys nobody writes, held for the duration; chat: people in one"
-                            + " room, and how long messages take.")
+                            + " room, and how long messages take; kubernetes: the calls of an API server, by gRPC, on 10000"
+                            + " pods unless --keys is given. It compacts the history of the whole store.")
     private String workload = "put";
 
     @Option(
@@ -131,7 +131,7 @@ final class BenchCommand extends PrintingCommand {
     @Override
     public void run() {
         String chosen = terminal.environment().getOrDefault(Endpoint.VARIABLE, "");
-        if (!chosen.isEmpty() && !spec.commandLine().getParseResult().hasMatchedOption("--target")) {
+        if (!chosen.isEmpty() && !isGiven("--target")) {
             targets = List.of(chosen.split(","));
         }
         if (workload.startsWith("watch")) {
@@ -160,13 +160,24 @@ final class BenchCommand extends PrintingCommand {
         if (report.operations() == 0) {
             throw new CommandFailure(ExitCode.UNAVAILABLE, "no request succeeded: " + report.failures());
         }
+        if (plan.workload() == Workload.KUBERNETES && !report.failures().isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, "some calls or watches failed: " + report.failures());
+        }
     }
 
     private BenchReport run(String doing, Duration time, BenchPlan plan) {
         try (var progress = new ProgressLine(terminal)) {
             progress.time(doing, time);
             return Bench.run(plan, seed, System::nanoTime);
+        } catch (UncheckedIOException broken) {
+            throw new CommandFailure(
+                    ExitCode.UNAVAILABLE,
+                    "the load cannot run: " + broken.getCause().getMessage());
         }
+    }
+
+    private boolean isGiven(String flag) {
+        return spec.commandLine().getParseResult().hasMatchedOption(flag);
     }
 
     private void watch() {
@@ -206,17 +217,26 @@ final class BenchCommand extends PrintingCommand {
     }
 
     private BenchPlan plan() {
-        Protocol spoken = oneOf("--protocol", protocol, Protocol.values());
-        Workload work = oneOf(
+        boolean isKubernetes = workload.equals("kubernetes");
+        if (isKubernetes) {
+            protocol = isGiven("--protocol") ? protocol : "grpc";
+            keys = within("--keys", isGiven("--keys") ? keys : Workload.KUBERNETES_PODS, 1, 1_000_000);
+        }
+        Protocol spoken = EnumFlag.parse(spec, "--protocol", protocol, Protocol.values());
+        Workload work = EnumFlag.parse(
+                spec,
                 "--workload",
                 workload,
                 Arrays.stream(Workload.values())
                         .filter(each -> each != Workload.FILL)
                         .toArray(Workload[]::new));
         if (!spoken.knows(work)) {
-            throw wrong("--workload " + workload + " cannot be done with --protocol grpc; put, get and get-stale can");
+            throw wrong(
+                    isKubernetes
+                            ? "--workload kubernetes needs --protocol grpc"
+                            : "--workload " + workload
+                                    + " cannot be done with --protocol grpc; put, get and get-stale can");
         }
-        int valueBytesMax = spoken == Protocol.GRPC ? Protocol.GRPC_VALUE_BYTES_MAX : 1_000_000;
         return new BenchPlan(
                 targets.stream().map(this::address).toList(),
                 spoken,
@@ -225,7 +245,7 @@ final class BenchCommand extends PrintingCommand {
                 length("--duration", duration),
                 length("--warmup", warmup),
                 within("--keys", keys, 1, 999_999_999),
-                within("--value-bytes", valueBytes, 0, valueBytesMax),
+                within("--value-bytes", valueBytes, 0, 1_000_000),
                 within("--read-percent", readPercent, 0, 100),
                 within("--bulk-lines", bulkLines, 1, 100_000_000),
                 within("--threads", threads, 1, 64),
@@ -261,19 +281,6 @@ final class BenchCommand extends PrintingCommand {
                                     + " speaks no TLS; put, get, get-stale, mixed, bulk and lock do");
         }
         return access;
-    }
-
-    private <E extends Enum<E>> E oneOf(String flag, String given, E[] known) {
-        List<String> names = Arrays.stream(known).map(BenchCommand::name).toList();
-        return Arrays.stream(known)
-                .filter(each -> name(each).equals(given))
-                .findFirst()
-                .orElseThrow(() -> wrong(flag + " must be one of " + String.join(", ", names) + ", was " + given
-                        + Nearest.hint(given, names)));
-    }
-
-    private static String name(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private int within(String flag, int value, int min, int max) {

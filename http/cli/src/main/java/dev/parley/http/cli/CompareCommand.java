@@ -20,9 +20,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,20 +34,33 @@ import picocli.CommandLine.Spec;
 /** {@code parley bench compare}: the same load on Parley and on etcd, in turn. */
 @Command(
         name = "compare",
-        description = "Starts three nodes of Parley and three members of etcd on this machine, puts the same load on"
-                + " them in turn, over HTTP and by gRPC, with all connections to one node, and prints how many times as"
-                + " fast Parley is. Then it compares puts and gets with those of the ZooKeeper that the nodes of Parley"
-                + " have, setData and getData after a sync. Run nothing else meanwhile.")
+        description = "Starts three nodes of Parley and three members of etcd on this machine, puts the same loads on"
+                + " them in alternating rounds, and prints the medians and how many times as fast Parley is. All"
+                + " requests go to the leader, and then to a follower. For Parley, that is the role of the node's"
+                + " ZooKeeper server. Run nothing else meanwhile.")
 final class CompareCommand implements Runnable {
     private static final int MEMBERS = 3;
     private static final int VALUE_BYTES = 128;
     private static final int LINES_PER_BULK = 1_000;
     private static final int BULK_CONNECTIONS = 4;
     private static final int STREAMS = 100;
-    private static final int LOCK_CONNECTIONS = 64;
+    private static final int KUBERNETES_CLIENTS = 64;
     private static final int FILL_CONNECTIONS = 64;
     private static final int ZOOKEEPER_CONNECTIONS = 64;
     private static final Duration FILL_WITHIN = Duration.ofMinutes(10);
+    private static final Load FILL = new Load(Workload.FILL, FILL_CONNECTIONS, true);
+
+    /** What {@code --loads} selects. Each prints one line, or one for each count of {@code --connections}. */
+    private enum Choice {
+        PUT,
+        GRPC_PUT,
+        GET,
+        GRPC_GET,
+        BULK,
+        EVENTS,
+        KUBERNETES,
+        ZOOKEEPER
+    }
 
     private final Terminal terminal;
 
@@ -60,6 +74,21 @@ final class CompareCommand implements Runnable {
             description = "Requests under way at once, of each put and get, with commas. Default: 1,64,256")
     private List<Integer> connections = List.of(1, 64, 256);
 
+    @Option(
+            names = "--loads",
+            split = ",",
+            paramLabel = "<name>",
+            description = "With commas: put and get by HTTP, grpc-put, grpc-get, bulk, events, kubernetes, and zookeeper,"
+                    + " which compares puts and gets with setData and getData of the nodes' own ZooKeeper. Default: all")
+    private List<String> loads = EnumFlag.names(Choice.values());
+
+    @Option(
+            names = "--roles",
+            split = ",",
+            paramLabel = "<role>",
+            description = "Of the server that gets the requests, with commas. Default: leader,follower")
+    private List<String> roles = EnumFlag.names(ServerRole.values());
+
     @Option(names = "--rounds", paramLabel = "<count>", description = "1 to 100. Default: ${DEFAULT-VALUE}")
     private int rounds = 3;
 
@@ -72,7 +101,7 @@ final class CompareCommand implements Runnable {
     @Option(
             names = "--warmup",
             paramLabel = "<duration>",
-            description = "Of each store, for puts and again for gets, over HTTP and again by gRPC. Default:"
+            description = "Of each store, before each load. bulk and events warm up for one window at most. Default:"
                     + " ${DEFAULT-VALUE}")
     private String warmup = "60s";
 
@@ -108,78 +137,109 @@ final class CompareCommand implements Runnable {
         }
         Duration measured = length("--window", window);
         Duration warm = length("--warmup", warmup);
+        List<Choice> choices = EnumFlag.parseAll(spec, "--loads", loads, Choice.values());
+        List<ServerRole> askedRoles = EnumFlag.parseAll(spec, "--roles", roles, ServerRole.values());
         Path directory = temporaryDirectory();
         boolean isChosen = spec.commandLine().getParseResult().hasMatchedOption("--port");
         int first = isChosen ? port : new FreePorts(FreePorts.HOST).row(port, MEMBERS);
         try (var parley = LocalNodes.start(MEMBERS, first, directory.resolve("parley"));
                 var other = LocalEtcd.start(etcd, MEMBERS, directory.resolve("etcd"))) {
-            BenchPlan ours = plan(Protocol.PARLEY, parley.address(), measured);
-            BenchPlan theirs = plan(Protocol.ETCD, other.address(), measured);
-            warmUp(List.of(ours, theirs), warm);
-            terminal.out().println(Comparison.heading("parley", "etcd"));
-            for (Load load : loads()) {
-                terminal.out()
-                        .println(Comparison.measure(load, rounds, window(ours), window(theirs))
-                                .text());
-                terminal.out().flush();
+            print("etcd " + other.version() + "; medians of " + rounds + (rounds == 1 ? " round" : " rounds") + " of "
+                    + window);
+            for (ServerRole role : askedRoles) {
+                var ours = new Store(Protocol.PARLEY, () -> parley.address(role));
+                var theirs = new Store(Protocol.ETCD, () -> other.address(role));
+                if (role == askedRoles.getFirst() && choices.stream().anyMatch(CompareCommand::readsKeys)) {
+                    prepare("writing " + keys + " keys", FILL, FILL_WITHIN, ours, theirs);
+                }
+                print("");
+                print("at the " + EnumFlag.name(role));
+                compareWithEtcd(choices, ours, theirs, warm, measured);
+                if (choices.contains(Choice.ZOOKEEPER)) {
+                    compareWithZooKeeper(ours, parley, role, measured);
+                }
             }
-            compareWithZooKeeper(ours, parley.zookeeper(), parley.secret());
         } finally {
             delete(directory);
         }
     }
 
-    private void warmUp(List<BenchPlan> stores, Duration warm) {
-        try (var progress = new ProgressLine(terminal)) {
-            progress.time("warming up", warm.multipliedBy(4L * stores.size()));
-            for (BenchPlan plan : stores) {
-                run(plan.with(Workload.FILL, FILL_CONNECTIONS, FILL_WITHIN));
-                for (BenchPlan form : List.of(plan, plan.by(Protocol.GRPC))) {
-                    run(form.with(Workload.PUT, FILL_CONNECTIONS, warm));
-                    run(form.with(Workload.GET, FILL_CONNECTIONS, warm));
-                }
+    private static boolean readsKeys(Choice choice) {
+        return choice == Choice.GET || choice == Choice.GRPC_GET || choice == Choice.ZOOKEEPER;
+    }
+
+    private void compareWithEtcd(List<Choice> choices, Store ours, Store theirs, Duration warm, Duration measured) {
+        print(Comparison.heading("parley", "etcd"));
+        for (Choice choice : choices) {
+            List<Load> lines = lines(choice);
+            if (!lines.isEmpty() && warm.isPositive()) {
+                Load load = lines.getFirst();
+                boolean isShort = choice == Choice.BULK || choice == Choice.EVENTS;
+                prepare(
+                        "warming up",
+                        isShort ? load : new Load(load.workload(), FILL_CONNECTIONS, load.byGrpc()),
+                        isShort ? Collections.min(List.of(warm, measured)) : warm,
+                        ours,
+                        theirs);
+            }
+            for (Load load : lines) {
+                print(Comparison.measure(load, rounds, ours.window(measured), theirs.window(measured))
+                        .text());
             }
         }
     }
 
+    private void prepare(String doing, Load load, Duration each, Store ours, Store theirs) {
+        try (var progress = new ProgressLine(terminal)) {
+            progress.time(doing, load.equals(FILL) ? Duration.ZERO : each.multipliedBy(2));
+            ours.run(load, each);
+            theirs.run(load, each);
+        }
+    }
+
     /** Nobody else uses the ensemble at that time. */
-    private void compareWithZooKeeper(BenchPlan ours, InetSocketAddress server, String secret) {
-        BenchPlan theirs = plan(Protocol.PARLEY, server, ours.duration());
+    private void compareWithZooKeeper(Store ours, LocalNodes nodes, ServerRole role, Duration measured) {
+        BenchPlan theirs = plan(Protocol.PARLEY, nodes.zookeeper(role));
+        String secret = nodes.secret();
         ZooKeeperLoad.run(theirs.with(Workload.FILL, FILL_CONNECTIONS, FILL_WITHIN), secret, System::nanoTime);
-        terminal.out().println(Comparison.heading("parley", "zookeeper"));
+        print(Comparison.heading("parley", "zookeeper"));
         for (Workload workload : List.of(Workload.PUT, Workload.GET)) {
             Comparison comparison = Comparison.measure(
                     new Load(workload, ZOOKEEPER_CONNECTIONS),
                     rounds,
-                    window(ours),
+                    ours.window(measured),
                     load -> ZooKeeperLoad.run(
-                            theirs.with(load.workload(), load.connections(), theirs.duration()),
-                            secret,
-                            System::nanoTime));
-            terminal.out().println(comparison.text());
-            terminal.out().flush();
+                            theirs.with(load.workload(), load.connections(), measured), secret, System::nanoTime));
+            print(comparison.text());
         }
     }
 
-    private List<Load> loads() {
-        List<Load> loads = new ArrayList<>();
-        for (Workload workload : List.of(Workload.PUT, Workload.GET)) {
-            connections.forEach(count -> loads.add(new Load(workload, count)));
-            connections.forEach(count -> loads.add(new Load(workload, count, true)));
-        }
-        loads.add(new Load(Workload.BULK, BULK_CONNECTIONS));
-        loads.add(new Load(Workload.EVENTS, STREAMS));
-        loads.add(new Load(Workload.LOCK, LOCK_CONNECTIONS));
-        return loads;
+    private List<Load> lines(Choice choice) {
+        return switch (choice) {
+            case PUT -> forEachCount(Workload.PUT, false);
+            case GRPC_PUT -> forEachCount(Workload.PUT, true);
+            case GET -> forEachCount(Workload.GET, false);
+            case GRPC_GET -> forEachCount(Workload.GET, true);
+            case BULK -> List.of(new Load(Workload.BULK, BULK_CONNECTIONS));
+            case EVENTS -> List.of(new Load(Workload.EVENTS, STREAMS));
+            case KUBERNETES -> List.of(new Load(Workload.KUBERNETES, KUBERNETES_CLIENTS, true));
+            case ZOOKEEPER -> List.of();
+        };
     }
 
-    private BenchPlan plan(Protocol protocol, InetSocketAddress target, Duration measured) {
+    private List<Load> forEachCount(Workload workload, boolean byGrpc) {
+        return connections.stream()
+                .map(count -> new Load(workload, count, byGrpc))
+                .toList();
+    }
+
+    private BenchPlan plan(Protocol protocol, InetSocketAddress target) {
         return new BenchPlan(
                 List.of(target),
                 protocol,
                 Workload.PUT,
                 FILL_CONNECTIONS,
-                measured,
+                Duration.ZERO,
                 Duration.ZERO,
                 keys,
                 VALUE_BYTES,
@@ -188,16 +248,36 @@ final class CompareCommand implements Runnable {
                 1);
     }
 
-    private static Function<Load, BenchReport> window(BenchPlan plan) {
-        return load -> {
-            QuietStores.await(plan.duration());
-            return run(plan.by(load.byGrpc() ? Protocol.GRPC : plan.protocol())
-                    .with(load.workload(), load.connections(), plan.duration()));
-        };
+    /** One of the two clusters. Its server is looked up for each run, because a cluster under load may elect another leader. */
+    private final class Store {
+        private final Protocol http;
+        private final Supplier<InetSocketAddress> server;
+        private long runs;
+
+        Store(Protocol http, Supplier<InetSocketAddress> server) {
+            this.http = http;
+            this.server = server;
+        }
+
+        Function<Load, BenchReport> window(Duration duration) {
+            return load -> {
+                QuietStores.await(duration);
+                return run(load, duration);
+            };
+        }
+
+        /** Both stores get the same keys in the same run, and other keys in the next one, which no cache then holds. */
+        BenchReport run(Load load, Duration duration) {
+            BenchPlan plan = plan(load.byGrpc() ? Protocol.GRPC : http, server.get())
+                    .with(load.workload(), load.connections(), duration)
+                    .withKeys(load.workload() == Workload.KUBERNETES ? Workload.KUBERNETES_PODS : keys);
+            return Bench.run(plan, ++runs, System::nanoTime);
+        }
     }
 
-    private static BenchReport run(BenchPlan plan) {
-        return Bench.run(plan, 1, System::nanoTime);
+    private void print(String line) {
+        terminal.out().println(line);
+        terminal.out().flush();
     }
 
     private Duration length(String flag, String text) {

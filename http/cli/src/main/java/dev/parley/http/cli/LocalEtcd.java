@@ -1,11 +1,17 @@
 package dev.parley.http.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +78,8 @@ final class LocalEtcd implements AutoCloseable {
                         "--initial-advertise-peer-urls=" + url(peerPort),
                         "--listen-client-urls=" + url(clientPort),
                         "--advertise-client-urls=" + url(clientPort),
+                        // The default of 2 GiB would end a long comparison. 8 GiB is the most that etcd recommends.
+                        "--quota-backend-bytes=" + (8L << 30),
                         "--log-level=error")
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -87,22 +95,13 @@ final class LocalEtcd implements AutoCloseable {
     private void awaitReady() throws IOException {
         long deadline = System.nanoTime() + READY_WITHIN.toNanos();
         for (InetSocketAddress address : clientAddresses) {
-            while (!isOpen(address)) {
+            while (!ServerRole.isListening(address)) {
                 if (System.nanoTime() > deadline || members.stream().anyMatch(member -> !member.isAlive())) {
                     throw new CommandFailure(
                             ExitCode.UNAVAILABLE, "etcd did not get ready; its logs are " + directory + "/*.log");
                 }
                 LockSupport.parkNanos(50_000_000);
             }
-        }
-    }
-
-    private static boolean isOpen(InetSocketAddress address) {
-        try (var socket = new java.net.Socket()) {
-            socket.connect(address);
-            return true;
-        } catch (IOException refused) {
-            return false;
         }
     }
 
@@ -123,6 +122,34 @@ final class LocalEtcd implements AutoCloseable {
     /** Where clients of the first member connect. */
     InetSocketAddress address() {
         return clientAddresses.getFirst();
+    }
+
+    /** Where clients connect to a member that has the role at this moment. */
+    InetSocketAddress address(ServerRole role) {
+        return role.choose("etcd", clientAddresses, member -> {
+            JsonNode status = status(member);
+            return status.path("leader").equals(status.path("header").path("member_id"));
+        });
+    }
+
+    String version() {
+        return status(address()).path("version").asText();
+    }
+
+    private static JsonNode status(InetSocketAddress member) {
+        var request = HttpRequest.newBuilder(URI.create(url(member.getPort()) + "/v3/maintenance/status"))
+                .timeout(READY_WITHIN)
+                .POST(HttpRequest.BodyPublishers.ofString("{}"));
+        try (var http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            return Endpoint.readJson(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+                    .body());
+        } catch (IOException failure) {
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "etcd does not report its status: " + failure);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.FAILED, "interrupted");
+        }
     }
 
     @Override

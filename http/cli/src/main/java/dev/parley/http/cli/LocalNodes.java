@@ -21,14 +21,14 @@ final class LocalNodes implements AutoCloseable {
     private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
     private final List<NodeProcess> nodes;
-    private final InetSocketAddress address;
-    private final InetSocketAddress zookeeper;
+    private final List<Ports> ports;
     private final Path secret;
 
-    private LocalNodes(List<NodeProcess> nodes, InetSocketAddress address, InetSocketAddress zookeeper, Path secret) {
+    private record Ports(int http, int zookeeperClient, int zookeeperQuorum) {}
+
+    private LocalNodes(List<NodeProcess> nodes, List<Ports> ports, Path secret) {
         this.nodes = nodes;
-        this.address = address;
-        this.zookeeper = zookeeper;
+        this.ports = ports;
         this.secret = secret;
     }
 
@@ -44,10 +44,13 @@ final class LocalNodes implements AutoCloseable {
                     }
                 }))
                 .toList();
-        InetAddress host = InetAddress.getLoopbackAddress();
-        int zookeeper = layout.zookeeper().getFirst().client();
-        var nodes = new LocalNodes(
-                started, new InetSocketAddress(host, port), new InetSocketAddress(host, zookeeper), secret);
+        List<Ports> ports = IntStream.range(0, count)
+                .mapToObj(i -> new Ports(
+                        port + i,
+                        layout.zookeeper().get(i).client(),
+                        layout.zookeeper().get(i).quorum()))
+                .toList();
+        var nodes = new LocalNodes(started, ports, secret);
         try {
             if (ready.await(READY_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
                 return nodes;
@@ -60,14 +63,23 @@ final class LocalNodes implements AutoCloseable {
                 ExitCode.UNAVAILABLE, "the nodes of Parley did not get ready; are ports from " + port + " on taken?");
     }
 
-    /** Of the first node. */
-    InetSocketAddress address() {
-        return address;
+    /** The HTTP address of a node whose ZooKeeper server has the role at this moment. */
+    InetSocketAddress address(ServerRole role) {
+        return loopback(node(role).http());
     }
 
-    /** Of the ZooKeeper server in the first node. */
-    InetSocketAddress zookeeper() {
-        return zookeeper;
+    /** The address of the ZooKeeper server in that node. */
+    InetSocketAddress zookeeper(ServerRole role) {
+        return loopback(node(role).zookeeperClient());
+    }
+
+    /** Only ZooKeeper's leader listens on its quorum port. */
+    private Ports node(ServerRole role) {
+        return role.choose("ZooKeeper", ports, node -> ServerRole.isListening(loopback(node.zookeeperQuorum())));
+    }
+
+    private static InetSocketAddress loopback(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
     /** By which ZooKeeper knows the nodes. */

@@ -18,9 +18,11 @@ public final class Bench {
 
     /** @param nanos monotonic */
     public static BenchReport run(BenchPlan plan, long seed, LongSupplier nanos) {
-        return plan.workload() == BenchPlan.Workload.EVENTS
-                ? EventLoad.run(plan, seed, nanos)
-                : runRequests(plan, seed, nanos);
+        return switch (plan.workload()) {
+            case EVENTS -> EventLoad.run(plan, seed, nanos);
+            case KUBERNETES -> KubernetesLoad.run(plan, seed, nanos);
+            default -> runRequests(plan, seed, nanos);
+        };
     }
 
     private static BenchReport runRequests(BenchPlan plan, long seed, LongSupplier nanos) {
@@ -37,7 +39,7 @@ public final class Bench {
                 int connections = plan.connections() / threads + (i < plan.connections() % threads ? 1 : 0);
                 int first = shared;
                 shared += connections;
-                running.add(executor.submit(() -> plan.isByGrpc()
+                running.add(executor.submit(() -> plan.protocol() == BenchPlan.Protocol.GRPC
                         ? new GrpcLoop(plan, requests, nanos, start).run(connections, first)
                         : new LoadLoop(plan, requests, nanos, start).run(connections, first)));
             }

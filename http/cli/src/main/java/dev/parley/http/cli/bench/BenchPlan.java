@@ -78,6 +78,22 @@ public record BenchPlan(
                 access);
     }
 
+    public BenchPlan withKeys(int count) {
+        return new BenchPlan(
+                targets,
+                protocol,
+                workload,
+                connections,
+                duration,
+                warmup,
+                count,
+                valueBytes,
+                readPercent,
+                linesPerBulk,
+                threads,
+                access);
+    }
+
     /** The same work by another protocol. */
     public BenchPlan by(Protocol other) {
         return new BenchPlan(
@@ -95,29 +111,20 @@ public record BenchPlan(
                 access);
     }
 
-    /** A fill prepares a measurement, and may be done in another way. */
-    boolean isByGrpc() {
-        return protocol == Protocol.GRPC && workload != Workload.FILL;
-    }
-
     /** How nodes are spoken to. */
     public enum Protocol {
         PARLEY,
         /** The JSON gateway of etcd. */
         ETCD,
-        /**
-         * The API of etcd, which Parley has as well. Each connection has up to 16 requests under way, and there are so many fewer connections.
-         */
+        /** etcd's gRPC API, which Parley has as well. The clients of a thread share one connection to each target. */
         GRPC;
 
-        /** Longer messages would need several frames. */
-        public static final int GRPC_VALUE_BYTES_MAX = 10_000;
-
         public boolean knows(Workload workload) {
-            return this != GRPC
-                    || workload == Workload.PUT
-                    || workload == Workload.GET
-                    || workload == Workload.GET_STALE;
+            return switch (workload) {
+                case PUT, GET, GET_STALE, FILL -> true;
+                case KUBERNETES -> this == GRPC;
+                case MIXED, BULK, LOCK, EVENTS -> this != GRPC;
+            };
         }
     }
 
@@ -135,11 +142,14 @@ public record BenchPlan(
         LOCK,
         /** Each connection is a stream of all that {@link #WRITERS} other connections put. Events are counted. */
         EVENTS,
+        /** The calls of a Kubernetes API server on {@code keys} pods; see {@link KubernetesLoad}. */
+        KUBERNETES,
         /** Every key once, in order; what reading workloads begin with. */
         FILL;
 
         public static final int CLIENTS_PER_LOCK = 8;
         public static final int WRITERS = 8;
+        public static final int KUBERNETES_PODS = 10_000;
 
         public boolean reads() {
             return this == GET || this == GET_STALE || this == MIXED;

@@ -4,6 +4,8 @@ import dev.parley.http.cli.bench.BenchPlan.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -16,7 +18,7 @@ public record Comparison(Load load, List<Round> rounds) {
      * What is done.
      *
      * @param connections each has one request under way
-     * @param byGrpc whether both are asked by the API of etcd, with several requests under way on each of fewer connections
+     * @param byGrpc whether both are asked by the API of etcd, with all requests on one connection
      */
     public record Load(Workload workload, int connections, boolean byGrpc) {
         public Load(Workload workload, int connections) {
@@ -25,7 +27,10 @@ public record Comparison(Load load, List<Round> rounds) {
 
         /** Such as {@code put, 64 connections}, or {@code put by gRPC, 64 at once}. */
         public String text() {
-            String work = workload.name().toLowerCase(Locale.ROOT);
+            String work = BenchReport.name(workload);
+            if (workload == Workload.KUBERNETES) {
+                return work + ", " + connections + " at once";
+            }
             return byGrpc
                     ? work + " by gRPC, " + connections + " at once"
                     : work + ", " + connections + (connections == 1 ? " connection" : " connections");
@@ -39,12 +44,13 @@ public record Comparison(Load load, List<Round> rounds) {
         }
     }
 
-    public record Window(double rate, double p99Millis) {
+    public record Window(double rate, double p50Millis, double p99Millis, Map<String, Long> failures) {
         static Window of(BenchReport report) {
             if (report.operations() == 0) {
                 throw new IllegalStateException("no request succeeded: " + report.failures());
             }
-            return new Window(report.ratePerSecond(), report.percentileMillis(99));
+            return new Window(
+ report.ratePerSecond(), report.percentileMillis(50), report.percentileMillis(99), report.failures());
         }
     }
 
@@ -79,13 +85,13 @@ public record Comparison(Load load, List<Round> rounds) {
 
     /** How many times as fast our store is, in the median round. */
     public double ratio() {
-        return sorted(Round::ratio).get(rounds.size() / 2);
+        return median(Round::ratio);
     }
 
     /** The heading of {@link #text}. */
     public static String heading(String ours, String theirs) {
         return String.format(
-                Locale.ROOT, "%-25s %10s %10s %7s  %-14s %s", "", ours, theirs, "ratio", "of the rounds", "p99 in ms");
+                Locale.ROOT, "%-25s %10s %10s %7s  %-14s %-16s %s", "", ours, theirs, "ratio", "of the rounds", "p99 in ms", "p50 in ms");
     }
 
     /** A line for people: medians, and the smallest and the largest ratio. */
@@ -93,19 +99,36 @@ public record Comparison(Load load, List<Round> rounds) {
         List<Double> ratios = sorted(Round::ratio);
         return String.format(
                 Locale.ROOT,
-                "%-25s %8.0f/s %8.0f/s %7.2f  %.2f to %-6.2f %.1f, %.1f",
+                "%-25s %8.0f/s %8.0f/s %7.2f  %.2f to %-6.2f %-16s %s%s%s",
                 load.text(),
                 median(round -> round.ours().rate()),
                 median(round -> round.theirs().rate()),
                 ratio(),
                 ratios.getFirst(),
                 ratios.getLast(),
-                median(round -> round.ours().p99Millis()),
-                median(round -> round.theirs().p99Millis()));
+                medians("%.1f, %.1f", Window::p99Millis),
+                medians("%.2f, %.2f", Window::p50Millis),
+                failures("first", Round::ours),
+                failures("second", Round::theirs));
+    }
+
+    private String medians(String format, Function<Window, Double> figure) {
+        return String.format(
+                Locale.ROOT, format, median(figure.compose(Round::ours)), median(figure.compose(Round::theirs)));
+    }
+
+    /** A rate says little if requests failed, so the failures of all rounds get a line of their own. */
+    private String failures(String store, Function<Round, Window> window) {
+        Map<String, Long> total = new TreeMap<>();
+        for (Round round : rounds) {
+            window.apply(round).failures().forEach((what, count) -> total.merge(what, count, Long::sum));
+        }
+        return total.isEmpty() ? "" : System.lineSeparator() + "  failures of the " + store + " store: " + total;
     }
 
     private double median(Function<Round, Double> figure) {
-        return sorted(figure).get(rounds.size() / 2);
+        List<Double> figures = sorted(figure);
+        return (figures.get((figures.size() - 1) / 2) + figures.get(figures.size() / 2)) / 2;
     }
 
     private List<Double> sorted(Function<Round, Double> figure) {

@@ -1,26 +1,29 @@
 package dev.parley.http.cli.bench;
 
+import com.google.protobuf.ByteString;
+import dev.parley.http.cli.bench.BenchPlan.Workload;
+import dev.parley.http.cli.bench.GrpcClient.Connection;
+import dev.parley.http.etcd.message.PutRequest;
+import dev.parley.http.etcd.message.PutResponse;
+import dev.parley.http.etcd.message.RangeRequest;
+import dev.parley.http.etcd.message.RangeResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Makes calls of gRPC, each a stream, several at a time on each connection, as its clients do. */
+/** Puts or gets by gRPC. Each client is a closed loop, and the clients of one target share a connection, as they do in etcd's Go client. */
 final class GrpcLoop {
-    static final int STREAMS_PER_CONNECTION = 16;
-
     private final BenchPlan plan;
     private final Requests requests;
     private final LongSupplier nanos;
     private final Tally tally;
     private final long endNanos;
+    private int callsInFlight;
+
+    /** The revision of the latest response. A linearizable call that starts afterwards must not answer from an older one. */
+    private long newestRevision;
 
     GrpcLoop(BenchPlan plan, Requests requests, LongSupplier nanos, long startNanos) {
         this.plan = plan;
@@ -31,27 +34,18 @@ final class GrpcLoop {
         this.endNanos = measureFrom + plan.duration().toNanos();
     }
 
-    /** @param streams calls under way at any time */
-    Tally run(int streams, int firstTarget) {
-        List<SocketChannel> open = new ArrayList<>();
-        try (Selector selector = Selector.open()) {
-            for (int first = 0; first < streams; first += STREAMS_PER_CONNECTION) {
-                InetSocketAddress target = plan.targets()
-                        .get((firstTarget + open.size()) % plan.targets().size());
-                SocketChannel channel = SocketChannel.open(target);
-                open.add(channel);
-                channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-                channel.configureBlocking(false);
-                var calls = new GrpcCalls(
-                        target, plan.workload(), Math.min(STREAMS_PER_CONNECTION, streams - first), requests, tally);
-                SelectionKey key = channel.register(selector, SelectionKey.OP_READ, calls);
-                write(key, channel, calls);
+    Tally run(int clients, int firstTarget) {
+        try (var client = new GrpcClient()) {
+            int targets = plan.targets().size();
+            List<Connection> connections = new ArrayList<>();
+            for (int i = 0; i < Math.min(clients, targets); i++) {
+                connections.add(client.connect(plan.targets().get((firstTarget + i) % targets)));
             }
-            while (nanos.getAsLong() < endNanos && !selector.keys().isEmpty()) {
-                selector.select(this::serve, 20);
+            for (int i = 0; i < clients; i++) {
+                next(connections.get(i % connections.size()));
             }
-            for (SocketChannel channel : open) {
-                channel.close();
+            while (callsInFlight > 0 && client.hasConnections() && tally.isMeasuring(nanos.getAsLong(), endNanos)) {
+                poll(client);
             }
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
@@ -59,27 +53,67 @@ final class GrpcLoop {
         return tally;
     }
 
-    /** A connection that breaks is not opened again, because the other calls of the run would take its share of the load. */
-    private void serve(SelectionKey key) {
-        SocketChannel channel = (SocketChannel) key.channel();
-        GrpcCalls calls = (GrpcCalls) key.attachment();
+    /** A broken connection is not opened again; the clients of the other targets go on. */
+    private void poll(GrpcClient client) {
         try {
-            if (key.isReadable()) {
-                if (channel.read(calls.incoming()) < 0) {
-                    throw new IOException("closed");
-                }
-                calls.read(nanos.getAsLong());
-            }
-            write(key, channel, calls);
+            client.poll();
         } catch (IOException broken) {
             tally.failed("connection", 1);
-            key.cancel();
         }
     }
 
-    private void write(SelectionKey key, SocketChannel channel, GrpcCalls calls) throws IOException {
-        ByteBuffer out = calls.outgoing(nanos.getAsLong());
-        channel.write(out);
-        key.interestOps(out.hasRemaining() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
+    private void next(Connection connection) {
+        if (!requests.hasNext()) {
+            return;
+        }
+        callsInFlight++;
+        if (plan.workload().reads()) {
+            get(connection, requests.nextKey());
+        } else {
+            put(connection, requests.nextKey());
+        }
+    }
+
+    private void put(Connection connection, ByteString key) {
+        var request = PutRequest.newBuilder().setKey(key).setValue(requests.nextValue());
+        long revisionBefore = newestRevision;
+        long sentAt = nanos.getAsLong();
+        connection.call(GrpcClient.PUT, request.build(), PutResponse.parser(), response -> {
+            if (response.isEmpty()) {
+                tally.failed("call", 1);
+            } else {
+                count(sentAt, response.get().getHeader().getRevision(), revisionBefore + 1);
+            }
+            callsInFlight--;
+            next(connection);
+        });
+    }
+
+    private void get(Connection connection, ByteString key) {
+        boolean isStale = plan.workload() == Workload.GET_STALE;
+        var request = RangeRequest.newBuilder().setKey(key).setSerializable(isStale);
+        long revisionMin = isStale ? 0 : newestRevision;
+        long sentAt = nanos.getAsLong();
+        connection.call(GrpcClient.RANGE, request.build(), RangeResponse.parser(), response -> {
+            if (response.isEmpty()) {
+                tally.failed("call", 1);
+            } else if (response.get().getKvsCount() != 1
+                    || !response.get().getKvs(0).getKey().equals(key)) {
+                tally.failed("key not found", 1);
+            } else {
+                count(sentAt, response.get().getHeader().getRevision(), revisionMin);
+            }
+            callsInFlight--;
+            next(connection);
+        });
+    }
+
+    private void count(long sentAt, long revision, long revisionMin) {
+        if (revision < revisionMin) {
+            tally.failed("stale revision", 1);
+        } else {
+            newestRevision = Math.max(newestRevision, revision);
+            tally.succeeded(sentAt, nanos.getAsLong(), 1);
+        }
     }
 }

@@ -76,7 +76,7 @@ final class LoadLoop {
                 open.add(connection);
                 connect(connection);
             }
-            while (nanos.getAsLong() < endNanos
+            while (tally.isMeasuring(nanos.getAsLong(), endNanos)
                     && (requests.hasNext() || !selector.keys().isEmpty() || !retries.isEmpty())) {
                 selector.select(this::serve, 20);
                 reconnect();

@@ -1,10 +1,8 @@
 package dev.parley.http.cli.bench;
 
-import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.parley.http.cli.bench.BenchPlan.Workload;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -19,10 +17,6 @@ import java.util.stream.IntStream;
 final class Requests {
     private static final int POOL_BYTES = 1 << 16;
     private static final String KEY_PREFIX = "bench/";
-
-    private static final int KEY_FIELD = 1;
-    private static final int VALUE_FIELD = 2;
-    private static final int SERIALIZABLE_FIELD = 7;
 
     /** Of one transaction, where --max-txn-ops says nothing else. */
     private static final int ETCD_OPERATIONS_MAX = 128;
@@ -69,7 +63,7 @@ final class Requests {
                         ? get(random.nextInt(plan.keys()), false)
                         : put(random.nextInt(plan.keys()));
             case LOCK -> lock(lockPrefix + random.nextInt(Math.max(1, plan.connections() / Workload.CLIENTS_PER_LOCK)));
-            case EVENTS -> throw new IllegalStateException("streams are no requests");
+            case EVENTS, KUBERNETES -> throw new IllegalStateException(plan.workload() + " makes its own requests");
             case FILL -> put(filled.getAndIncrement() % plan.keys());
             case BULK ->
                 switch (plan.protocol()) {
@@ -102,23 +96,15 @@ final class Requests {
         };
     }
 
-    /** The message of a call by gRPC, for a put or a get. */
-    byte[] message() {
-        byte[] key = key(random.nextInt(plan.keys())).getBytes(StandardCharsets.ISO_8859_1);
-        var message = new ByteArrayOutputStream(key.length + plan.valueBytes() + 8);
-        CodedOutputStream out = CodedOutputStream.newInstance(message);
-        try {
-            out.writeByteArray(KEY_FIELD, key);
-            switch (plan.workload()) {
-                case PUT -> out.writeByteArray(VALUE_FIELD, value());
-                case GET_STALE -> out.writeBool(SERIALIZABLE_FIELD, true);
-                default -> {}
-            }
-            out.flush();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        return message.toByteArray();
+    /** The key of the next call by gRPC. */
+    ByteString nextKey() {
+        boolean isFill = plan.workload() == Workload.FILL;
+        return ByteString.copyFromUtf8(
+                key(isFill ? filled.getAndIncrement() % plan.keys() : random.nextInt(plan.keys())));
+    }
+
+    ByteString nextValue() {
+        return UnsafeByteOperations.unsafeWrap(pool, random.nextInt(POOL_BYTES), plan.valueBytes());
     }
 
     private String etcdPut(int key) {

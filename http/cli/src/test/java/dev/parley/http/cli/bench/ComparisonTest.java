@@ -43,6 +43,14 @@ final class ComparisonTest {
         assertEquals(1.5, comparison.ratio());
         assertTrue(comparison.text().startsWith("put, 64 connections "), comparison.text());
         assertTrue(comparison.text().contains("300/s      200/s    1.50  1.00 to 3.00"), comparison.text());
+        assertTrue(comparison.text().endsWith("failures of the second store: {503=3}"), comparison.text());
+    }
+
+    @Test
+    void theMedianOfAnEvenNumberOfRoundsFavoursNeitherStore() {
+        var comparison = Comparison.measure(LOAD, 2, store("ours", 100, 300), store("theirs", 100, 100));
+
+        assertEquals(2, comparison.ratio());
     }
 
     @Test

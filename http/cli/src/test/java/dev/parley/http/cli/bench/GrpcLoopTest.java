@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -37,11 +38,11 @@ final class GrpcLoopTest {
         return Bench.run(plan, 7, () -> clock.addAndGet(LOOK_NANOS));
     }
 
-    /** 40 calls at once need three connections, and long values more than the window that a node opens at first. */
+    /** The long values need several frames each, and together more than the window that a node opens at first. */
     @Test
     void callsAreCountedWhenTheyWereAnswered() throws Exception {
         try (TestServer server = TestServer.start()) {
-            BenchReport puts = run(server, Workload.PUT, 40, Protocol.GRPC_VALUE_BYTES_MAX);
+            BenchReport puts = run(server, Workload.PUT, 40, 40_000);
             assertEquals(Map.of(), puts.failures());
             assertTrue(puts.operations() > 40, puts.text());
             assertEquals(puts.operations(), puts.latencyMicros().getTotalCount());
@@ -50,6 +51,15 @@ final class GrpcLoopTest {
             BenchReport gets = run(server, Workload.GET, 1, 1);
             assertEquals(Map.of(), gets.failures());
             assertTrue(gets.operations() > 1, gets.text());
+        }
+    }
+
+    @Test
+    void aGetWithoutItsKeyIsAFailure() throws Exception {
+        try (TestServer server = TestServer.start()) {
+            BenchReport gets = run(server, Workload.GET, 1, 1);
+            assertEquals(0, gets.operations());
+            assertEquals(Set.of("key not found"), gets.failures().keySet());
         }
     }
 }
