@@ -59,7 +59,8 @@ final class BenchCommand extends PrintingCommand {
                             + " that watch what 8 others put; watch: streams of one prefix, and how long events take;"
                             + " watch-idle: streams of keys nobody writes, held for the duration; chat: people in one"
                             + " room, and how long messages take; kubernetes: the calls of an API server, by gRPC, on 10000"
-                            + " pods unless --keys is given. It compacts the history of the whole store.")
+                            + " pods unless --keys is given. It compacts the history of the whole store; fleet: how long a change"
+                            + " of the configuration takes to reach the last of --clients that wait for it.")
     private String workload = "put";
 
     @Option(
@@ -231,11 +232,11 @@ final class BenchCommand extends PrintingCommand {
                         .filter(each -> each != Workload.FILL)
                         .toArray(Workload[]::new));
         if (!spoken.knows(work)) {
-            throw wrong(
-                    isKubernetes
-                            ? "--workload kubernetes needs --protocol grpc"
-                            : "--workload " + workload
-                                    + " cannot be done with --protocol grpc; put, get and get-stale can");
+            String able = Arrays.stream(Protocol.values())
+                    .filter(each -> each.knows(work))
+                    .map(EnumFlag::name)
+                    .collect(Collectors.joining(" or "));
+            throw wrong("--workload " + workload + " cannot be done with --protocol " + protocol + "; use " + able);
         }
         return new BenchPlan(
                 targets.stream().map(this::address).toList(),
@@ -249,7 +250,7 @@ final class BenchCommand extends PrintingCommand {
                 within("--read-percent", readPercent, 0, 100),
                 within("--bulk-lines", bulkLines, 1, 100_000_000),
                 within("--threads", threads, 1, 64),
-                spoken == Protocol.GRPC || work == Workload.EVENTS ? plainAccess() : access());
+                spoken == Protocol.GRPC || work == Workload.EVENTS || work == Workload.FLEET ? plainAccess() : access());
     }
 
     /** As the other commands get in: by the certificates and the token that the environment names. */

@@ -59,6 +59,7 @@ final class CompareCommand implements Runnable {
         BULK,
         EVENTS,
         KUBERNETES,
+        FLEET,
         ZOOKEEPER
     }
 
@@ -78,7 +79,7 @@ final class CompareCommand implements Runnable {
             names = "--loads",
             split = ",",
             paramLabel = "<name>",
-            description = "With commas: put and get by HTTP, grpc-put, grpc-get, bulk, events, kubernetes, and zookeeper,"
+            description = "With commas: put and get by HTTP, grpc-put, grpc-get, bulk, events, kubernetes, fleet, and zookeeper,"
                     + " which compares puts and gets with setData and getData of the nodes' own ZooKeeper. Default: all")
     private List<String> loads = EnumFlag.names(Choice.values());
 
@@ -88,6 +89,12 @@ final class CompareCommand implements Runnable {
             paramLabel = "<role>",
             description = "Of the server that gets the requests, with commas. Default: leader,follower")
     private List<String> roles = EnumFlag.names(ServerRole.values());
+
+    @Option(
+            names = "--fleet",
+            paramLabel = "<count>",
+            description = "Clients of the load fleet, each with a connection of its own. Default: ${DEFAULT-VALUE}")
+    private int fleet = 19_500;
 
     @Option(names = "--rounds", paramLabel = "<count>", description = "1 to 100. Default: ${DEFAULT-VALUE}")
     private int rounds = 3;
@@ -101,7 +108,7 @@ final class CompareCommand implements Runnable {
     @Option(
             names = "--warmup",
             paramLabel = "<duration>",
-            description = "Of each store, before each load. bulk and events warm up for one window at most. Default:"
+            description = "Of each store, before each load. bulk, events and fleet warm up for one window at most. Default:"
                     + " ${DEFAULT-VALUE}")
     private String warmup = "60s";
 
@@ -135,6 +142,9 @@ final class CompareCommand implements Runnable {
         if (connections.stream().anyMatch(count -> count < 1 || count > 20_000)) {
             throw wrong("--connections must be from 1 to 20000, was " + connections);
         }
+        if (fleet < 1 || fleet > 20_000) {
+            throw wrong("--fleet must be from 1 to 20000, was " + fleet);
+        }
         Duration measured = length("--window", window);
         Duration warm = length("--warmup", warmup);
         List<Choice> choices = EnumFlag.parseAll(spec, "--loads", loads, Choice.values());
@@ -159,6 +169,8 @@ final class CompareCommand implements Runnable {
                     compareWithZooKeeper(ours, parley, role, measured);
                 }
             }
+        } catch (UncheckedIOException broken) {
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "a load cannot run: " + broken.getCause().getMessage());
         } finally {
             delete(directory);
         }
@@ -174,7 +186,7 @@ final class CompareCommand implements Runnable {
             List<Load> lines = lines(choice);
             if (!lines.isEmpty() && warm.isPositive()) {
                 Load load = lines.getFirst();
-                boolean isShort = choice == Choice.BULK || choice == Choice.EVENTS;
+                boolean isShort = choice == Choice.BULK || choice == Choice.EVENTS || choice == Choice.FLEET;
                 prepare(
                         "warming up",
                         isShort ? load : new Load(load.workload(), FILL_CONNECTIONS, load.byGrpc()),
@@ -223,6 +235,7 @@ final class CompareCommand implements Runnable {
             case BULK -> List.of(new Load(Workload.BULK, BULK_CONNECTIONS));
             case EVENTS -> List.of(new Load(Workload.EVENTS, STREAMS));
             case KUBERNETES -> List.of(new Load(Workload.KUBERNETES, KUBERNETES_CLIENTS, true));
+            case FLEET -> List.of(new Load(Workload.FLEET, fleet));
             case ZOOKEEPER -> List.of();
         };
     }
@@ -268,7 +281,9 @@ final class CompareCommand implements Runnable {
 
         /** Both stores get the same keys in the same run, and other keys in the next one, which no cache then holds. */
         BenchReport run(Load load, Duration duration) {
-            BenchPlan plan = plan(load.byGrpc() ? Protocol.GRPC : http, server.get())
+            // Each store gets the fleet that its own clients would be.
+            boolean byGrpc = load.byGrpc() || (load.workload() == Workload.FLEET && http == Protocol.ETCD);
+            BenchPlan plan = plan(byGrpc ? Protocol.GRPC : http, server.get())
                     .with(load.workload(), load.connections(), duration)
                     .withKeys(load.workload() == Workload.KUBERNETES ? Workload.KUBERNETES_PODS : keys);
             return Bench.run(plan, ++runs, System::nanoTime);

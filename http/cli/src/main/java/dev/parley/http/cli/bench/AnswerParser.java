@@ -38,6 +38,8 @@ final class AnswerParser {
     private long left;
     private boolean chunked;
     private boolean keepAlive = true;
+    private String etag = "";
+    private String revision = "0";
 
     void reset() {
         state = State.STATUS;
@@ -133,7 +135,21 @@ final class AnswerParser {
             chunked = text.toLowerCase(Locale.ROOT).endsWith("chunked");
         } else if (colon == 10 && text.regionMatches(true, 0, "Connection", 0, 10)) {
             keepAlive = !text.toLowerCase(Locale.ROOT).endsWith("close");
+        } else if (colon == 4 && text.regionMatches(true, 0, "ETag", 0, 4)) {
+            etag = text.substring(colon + 1).strip();
+        } else if (colon == 15 && text.regionMatches(true, 0, "Parley-Revision", 0, 15)) {
+            revision = text.substring(colon + 1);
         }
+    }
+
+    /** Of the latest answer that had one. */
+    String etag() {
+        return etag;
+    }
+
+    /** Of the latest answer that had one. */
+    long revision() {
+        return Long.parseLong(revision.strip());
     }
 
     int status() {

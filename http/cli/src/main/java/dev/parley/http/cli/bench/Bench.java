@@ -21,6 +21,7 @@ public final class Bench {
         return switch (plan.workload()) {
             case EVENTS -> EventLoad.run(plan, seed, nanos);
             case KUBERNETES -> KubernetesLoad.run(plan, seed, nanos);
+            case FLEET -> FleetLoad.run(plan, nanos);
             default -> runRequests(plan, seed, nanos);
         };
     }

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.bench;
 
 import java.net.InetSocketAddress;
+import java.net.http.HttpRequest;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -15,6 +16,10 @@ import javax.net.ssl.SSLParameters;
  */
 public record BenchAccess(String header, Optional<SSLContext> tls) {
     public static final BenchAccess OPEN = new BenchAccess("", Optional.empty());
+
+    void addTo(HttpRequest.Builder request) {
+        header.lines().map(line -> line.split(": ", 2)).forEach(field -> request.header(field[0], field[1]));
+    }
 
     Wire over(SocketChannel channel, InetSocketAddress target) {
         return tls.<Wire>map(trusted -> new TlsWire(channel, engine(trusted, target)))

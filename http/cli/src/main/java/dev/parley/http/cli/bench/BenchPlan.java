@@ -123,6 +123,7 @@ public record BenchPlan(
             return switch (workload) {
                 case PUT, GET, GET_STALE, FILL -> true;
                 case KUBERNETES -> this == GRPC;
+                case FLEET -> this != ETCD;
                 case MIXED, BULK, LOCK, EVENTS -> this != GRPC;
             };
         }
@@ -144,6 +145,8 @@ public record BenchPlan(
         EVENTS,
         /** The calls of a Kubernetes API server on {@code keys} pods; see {@link KubernetesLoad}. */
         KUBERNETES,
+        /** Each connection is a client that waits for changes of its configuration; see {@link FleetLoad}. */
+        FLEET,
         /** Every key once, in order; what reading workloads begin with. */
         FILL;
 

@@ -47,14 +47,17 @@ public record BenchReport(
                                         .collect(Collectors.joining(", "));
         return String.format(
                 Locale.ROOT,
-                "%s %s  connections %d, keys %d, value %s bytes, %.1f s%n"
+                "%s %s  connections %d, %s%.1f s%n"
                         + "rate       %.0f/s (%d operations)%n"
                         + "latency    p50 %.2f  p90 %.2f  p99 %.2f  p99.9 %.2f  max %.2f ms%s%s",
                 name(plan.protocol()),
                 name(plan.workload()),
                 plan.connections(),
-                plan.keys(),
-                plan.workload() == BenchPlan.Workload.KUBERNETES ? "2000 to 10000" : plan.valueBytes(),
+                switch (plan.workload()) {
+                    case KUBERNETES -> "pods " + plan.keys() + ", ";
+                    case FLEET -> "";
+                    default -> "keys " + plan.keys() + ", value " + plan.valueBytes() + " bytes, ";
+                },
                 seconds,
                 ratePerSecond(),
                 operations,

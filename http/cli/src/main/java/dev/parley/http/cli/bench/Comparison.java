@@ -2,11 +2,14 @@ package dev.parley.http.cli.bench;
 
 import dev.parley.http.cli.bench.BenchPlan.Workload;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Two stores under the same loads. They take turns, window by window, because a machine may be twice as fast an hour later.
@@ -44,13 +47,14 @@ public record Comparison(Load load, List<Round> rounds) {
         }
     }
 
-    public record Window(double rate, double p50Millis, double p99Millis, Map<String, Long> failures) {
+    public record Window(double rate, double p50Millis, double p99Millis, Map<String, Double> p50MillisByKind, Map<String, Long> failures) {
         static Window of(BenchReport report) {
             if (report.operations() == 0) {
                 throw new IllegalStateException("no request succeeded: " + report.failures());
             }
-            return new Window(
- report.ratePerSecond(), report.percentileMillis(50), report.percentileMillis(99), report.failures());
+            Map<String, Double> kinds = new LinkedHashMap<>();
+            report.latencyByKind().forEach((kind, micros) -> kinds.put(BenchReport.name(kind), micros.getValueAtPercentile(50) / 1000.0));
+            return new Window(report.ratePerSecond(), report.percentileMillis(50), report.percentileMillis(99), kinds, report.failures());
         }
     }
 
@@ -99,7 +103,7 @@ public record Comparison(Load load, List<Round> rounds) {
         List<Double> ratios = sorted(Round::ratio);
         return String.format(
                 Locale.ROOT,
-                "%-25s %8.0f/s %8.0f/s %7.2f  %.2f to %-6.2f %-16s %s%s%s",
+                "%-25s %8.0f/s %8.0f/s %7.2f  %.2f to %-6.2f %-16s %s%s%s%s",
                 load.text(),
                 median(round -> round.ours().rate()),
                 median(round -> round.theirs().rate()),
@@ -108,6 +112,7 @@ public record Comparison(Load load, List<Round> rounds) {
                 ratios.getLast(),
                 medians("%.1f, %.1f", Window::p99Millis),
                 medians("%.2f, %.2f", Window::p50Millis),
+                kinds(),
                 failures("first", Round::ours),
                 failures("second", Round::theirs));
     }
@@ -115,6 +120,24 @@ public record Comparison(Load load, List<Round> rounds) {
     private String medians(String format, Function<Window, Double> figure) {
         return String.format(
                 Locale.ROOT, format, median(figure.compose(Round::ours)), median(figure.compose(Round::theirs)));
+    }
+
+    /** A line for each kind of operation that the load times separately. */
+    private String kinds() {
+        return rounds.stream()
+                .flatMap(round -> round.ours().p50MillisByKind().keySet().stream())
+                .distinct()
+                .map(kind -> String.format(Locale.ROOT, "%n  %-12s p50 in ms: %s, %s", kind, p50(kind, Round::ours), p50(kind, Round::theirs)))
+                .collect(Collectors.joining());
+    }
+
+    private String p50(String kind, Function<Round, Window> window) {
+        List<Double> figures = rounds.stream()
+                .map(window)
+                .flatMap(each -> Stream.ofNullable(each.p50MillisByKind().get(kind)))
+                .sorted()
+                .toList();
+        return figures.isEmpty() ? "none" : String.format(Locale.ROOT, "%.1f", median(figures));
     }
 
     /** A rate says little if requests failed, so the failures of all rounds get a line of their own. */
@@ -127,7 +150,11 @@ public record Comparison(Load load, List<Round> rounds) {
     }
 
     private double median(Function<Round, Double> figure) {
-        List<Double> figures = sorted(figure);
+        return median(sorted(figure));
+    }
+
+    /** @param figures in ascending order */
+    private static double median(List<Double> figures) {
         return (figures.get((figures.size() - 1) / 2) + figures.get(figures.size() / 2)) / 2;
     }
 

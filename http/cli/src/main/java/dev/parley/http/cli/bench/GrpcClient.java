@@ -45,6 +45,8 @@ final class GrpcClient implements AutoCloseable {
     Connection connect(InetSocketAddress target) throws IOException {
         SocketChannel channel = SocketChannel.open(target);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        // Closing with a reset frees the port at once. Two fleets in a row would otherwise use up the ephemeral ports.
+        channel.setOption(StandardSocketOptions.SO_LINGER, 0);
         channel.configureBlocking(false);
         return new Connection(channel, new GrpcSession(target.getHostString() + ":" + target.getPort()));
     }

@@ -63,11 +63,7 @@ public final class WatchRun {
                 URI url = URI.create(
                         "http://" + target.getHostString() + ":" + target.getPort() + "/v1/kv/bench-watch/" + i % 100);
                 var put = HttpRequest.newBuilder(url).PUT(HttpRequest.BodyPublishers.ofString("v".repeat(128)));
-                plan.access()
-                        .header()
-                        .lines()
-                        .map(line -> line.split(": ", 2))
-                        .forEach(field -> put.header(field[0], field[1]));
+                plan.access().addTo(put);
                 var answer = http.send(put.build(), HttpResponse.BodyHandlers.discarding());
                 long now = nanos.getAsLong();
                 if (answer.statusCode() / 100 == 2) {
