@@ -171,9 +171,7 @@ final class BenchCommand extends PrintingCommand {
             progress.time(doing, time);
             return Bench.run(plan, seed, System::nanoTime);
         } catch (UncheckedIOException broken) {
-            throw new CommandFailure(
-                    ExitCode.UNAVAILABLE,
-                    "the load cannot run: " + broken.getCause().getMessage());
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "the load cannot run: " + broken.getMessage());
         }
     }
 
@@ -250,7 +248,9 @@ final class BenchCommand extends PrintingCommand {
                 within("--read-percent", readPercent, 0, 100),
                 within("--bulk-lines", bulkLines, 1, 100_000_000),
                 within("--threads", threads, 1, 64),
-                spoken == Protocol.GRPC || work == Workload.EVENTS || work == Workload.FLEET ? plainAccess() : access());
+                spoken == Protocol.GRPC || work == Workload.EVENTS || work == Workload.FLEET
+                        ? plainAccess()
+                        : access());
     }
 
     /** As the other commands get in: by the certificates and the token that the environment names. */

@@ -79,8 +79,9 @@ final class CompareCommand implements Runnable {
             names = "--loads",
             split = ",",
             paramLabel = "<name>",
-            description = "With commas: put and get by HTTP, grpc-put, grpc-get, bulk, events, kubernetes, fleet, and zookeeper,"
-                    + " which compares puts and gets with setData and getData of the nodes' own ZooKeeper. Default: all")
+            description =
+                    "With commas: put and get by HTTP, grpc-put, grpc-get, bulk, events, kubernetes, fleet, and zookeeper,"
+                            + " which compares puts and gets with setData and getData of the nodes' own ZooKeeper. Default: all")
     private List<String> loads = EnumFlag.names(Choice.values());
 
     @Option(
@@ -108,8 +109,9 @@ final class CompareCommand implements Runnable {
     @Option(
             names = "--warmup",
             paramLabel = "<duration>",
-            description = "Of each store, before each load. bulk, events and fleet warm up for one window at most. Default:"
-                    + " ${DEFAULT-VALUE}")
+            description =
+                    "Of each store, before each load. bulk, events and fleet warm up for one window at most. Default:"
+                            + " ${DEFAULT-VALUE}")
     private String warmup = "60s";
 
     @Option(names = "--keys", paramLabel = "<count>", description = "Drawn at random. Default: ${DEFAULT-VALUE}")
@@ -170,7 +172,7 @@ final class CompareCommand implements Runnable {
                 }
             }
         } catch (UncheckedIOException broken) {
-            throw new CommandFailure(ExitCode.UNAVAILABLE, "a load cannot run: " + broken.getCause().getMessage());
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "a load cannot run: " + broken.getMessage());
         } finally {
             delete(directory);
         }

@@ -47,14 +47,26 @@ public record Comparison(Load load, List<Round> rounds) {
         }
     }
 
-    public record Window(double rate, double p50Millis, double p99Millis, Map<String, Double> p50MillisByKind, Map<String, Long> failures) {
+    public record Window(
+            double rate,
+            double p50Millis,
+            double p99Millis,
+            Map<String, Double> p50MillisByKind,
+            Map<String, Long> failures) {
         static Window of(BenchReport report) {
             if (report.operations() == 0) {
                 throw new IllegalStateException("no request succeeded: " + report.failures());
             }
             Map<String, Double> kinds = new LinkedHashMap<>();
-            report.latencyByKind().forEach((kind, micros) -> kinds.put(BenchReport.name(kind), micros.getValueAtPercentile(50) / 1000.0));
-            return new Window(report.ratePerSecond(), report.percentileMillis(50), report.percentileMillis(99), kinds, report.failures());
+            report.latencyByKind()
+                    .forEach((kind, micros) ->
+                            kinds.put(BenchReport.name(kind), micros.getValueAtPercentile(50) / 1000.0));
+            return new Window(
+                    report.ratePerSecond(),
+                    report.percentileMillis(50),
+                    report.percentileMillis(99),
+                    kinds,
+                    report.failures());
         }
     }
 
@@ -95,7 +107,15 @@ public record Comparison(Load load, List<Round> rounds) {
     /** The heading of {@link #text}. */
     public static String heading(String ours, String theirs) {
         return String.format(
-                Locale.ROOT, "%-25s %10s %10s %7s  %-14s %-16s %s", "", ours, theirs, "ratio", "of the rounds", "p99 in ms", "p50 in ms");
+                Locale.ROOT,
+                "%-25s %10s %10s %7s  %-14s %-16s %s",
+                "",
+                ours,
+                theirs,
+                "ratio",
+                "of the rounds",
+                "p99 in ms",
+                "p50 in ms");
     }
 
     /** A line for people: medians, and the smallest and the largest ratio. */
@@ -127,7 +147,12 @@ public record Comparison(Load load, List<Round> rounds) {
         return rounds.stream()
                 .flatMap(round -> round.ours().p50MillisByKind().keySet().stream())
                 .distinct()
-                .map(kind -> String.format(Locale.ROOT, "%n  %-12s p50 in ms: %s, %s", kind, p50(kind, Round::ours), p50(kind, Round::theirs)))
+                .map(kind -> String.format(
+                        Locale.ROOT,
+                        "%n  %-12s p50 in ms: %s, %s",
+                        kind,
+                        p50(kind, Round::ours),
+                        p50(kind, Round::theirs)))
                 .collect(Collectors.joining());
     }
 

@@ -142,21 +142,21 @@ final class KubernetesLoad {
     }
 
     private void require(String step, BooleanSupplier isDone) throws IOException {
-        if (!await(isDone) || !tally.failures().isEmpty()) {
+        await(() -> !tally.failures().isEmpty() || isDone.getAsBoolean());
+        if (!tally.failures().isEmpty()) {
             throw new IOException("the store did not " + step + ": " + tally.failures());
         }
     }
 
-    /** @return false if the store stopped responding first */
-    private boolean await(BooleanSupplier isDone) throws IOException {
+    /** Counts a failure and returns early if the store stops responding. */
+    private void await(BooleanSupplier isDone) throws IOException {
         while (!isDone.getAsBoolean()) {
             if (client.isStalled()) {
                 fail("no response");
-                return false;
+                return;
             }
             client.poll();
         }
-        return true;
     }
 
     private boolean areAllIdle() {

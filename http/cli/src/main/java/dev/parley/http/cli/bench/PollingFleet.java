@@ -63,7 +63,8 @@ final class PollingFleet implements Fleet {
 
     /** A request is far smaller than a socket's buffer, which the previous response has proved to be empty. */
     private static void send(Client client, String headers) throws IOException {
-        ByteBuffer request = ByteBuffer.wrap((client.requestHead() + headers + "\r\n").getBytes(StandardCharsets.UTF_8));
+        ByteBuffer request =
+                ByteBuffer.wrap((client.requestHead() + headers + "\r\n").getBytes(StandardCharsets.UTF_8));
         client.channel().write(request);
         if (request.hasRemaining()) {
             throw new IOException("a request did not fit into the socket's buffer");

@@ -63,7 +63,8 @@ final class Requests {
                         ? get(random.nextInt(plan.keys()), false)
                         : put(random.nextInt(plan.keys()));
             case LOCK -> lock(lockPrefix + random.nextInt(Math.max(1, plan.connections() / Workload.CLIENTS_PER_LOCK)));
-            case EVENTS, KUBERNETES, FLEET -> throw new IllegalStateException(plan.workload() + " makes its own requests");
+            case EVENTS, KUBERNETES, FLEET ->
+                throw new IllegalStateException(plan.workload() + " makes its own requests");
             case FILL -> put(filled.getAndIncrement() % plan.keys());
             case BULK ->
                 switch (plan.protocol()) {

@@ -34,13 +34,15 @@ final class FleetLoadTest {
 
             assertEquals(CLIENTS, report.operations());
             assertEquals(List.of("change", "stop", "revert"), kinds(report));
-            assertEquals("{}", server.get("/v1/config?prefix=bench-fleet/").body().strip());
+            assertEquals(
+                    "{}", server.get("/v1/config?prefix=bench-fleet/").body().strip());
         }
     }
 
     @Test
     void watchingClientsGetAChange() throws Exception {
         try (TestServer server = TestServer.start()) {
+            server.node().useNewestFormat();
             BenchReport report = run(server, Protocol.GRPC);
 
             assertEquals(CLIENTS, report.operations());

@@ -35,6 +35,7 @@ final class KubernetesLoadTest {
     @Test
     void everyKindOfOperationSucceedsAndTheWatchesGetTheirEvents() throws Exception {
         try (TestServer server = TestServer.start()) {
+            server.node().useNewestFormat();
             BenchReport report = run(server, Duration.ofSeconds(1));
 
             assertEquals(Map.of(), report.failures());
