@@ -189,7 +189,7 @@
   # Text, PARLEY_ETCD_VERSION
   #version: 3.5.30
 
-  # How often an idle etcd watch that asked for progress notifications gets one; 1s to 1h.
+  # How often an idle etcd watch that asked for progress notifications gets one; 100ms to 1h.
   # A duration, PARLEY_ETCD_PROGRESS_INTERVAL
   #progress-interval: 10m
 

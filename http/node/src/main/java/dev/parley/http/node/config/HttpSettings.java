@@ -100,7 +100,7 @@ public record HttpSettings(
                     Setting.ETCD_VERSION, "a release of etcd 3, such as " + EtcdCompatibility.VERSION_DEFAULT);
         }
         return new EtcdCompatibility(
-                version, sources.duration(Setting.ETCD_PROGRESS_INTERVAL, Duration.ofSeconds(1), Duration.ofHours(1)));
+                version, sources.duration(Setting.ETCD_PROGRESS_INTERVAL, Duration.ofMillis(100), Duration.ofHours(1)));
     }
 
     private static Optional<Integer> etcdPort(ConfigSources sources, int httpPort) {

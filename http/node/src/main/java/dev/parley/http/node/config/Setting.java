@@ -225,7 +225,7 @@ public enum Setting {
             "etcd.progress-interval",
             SettingType.DURATION,
             "10m",
-            "How often an idle etcd watch that asked for progress notifications gets one; 1s to 1h."),
+            "How often an idle etcd watch that asked for progress notifications gets one; 100ms to 1h."),
     ZOOKEEPER_CONNECT(
             "zookeeper.connect",
             SettingType.TEXT,

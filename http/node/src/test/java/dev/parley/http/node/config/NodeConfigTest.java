@@ -313,6 +313,16 @@ final class NodeConfigTest {
     }
 
     @Test
+    void theProgressIntervalCanBeAsShortAsInEtcd() {
+        var shortest = new ConfigSources().flag("etcd.progress-interval", "100ms");
+        assertEquals(
+                Duration.ofMillis(100), NodeConfig.from(shortest).http().etcd().progressInterval());
+        assertRefused(
+                "etcd.progress-interval must be from 100ms to 1h, was 99ms (command line)",
+                new ConfigSources().flag("etcd.progress-interval", "99ms"));
+    }
+
+    @Test
     void externalAndEmbeddedZooKeeperExcludeEachOther() {
         assertRefused(
                 "zookeeper.embedded.client-port must be left out when zookeeper.connect is given, was 2181 (command line)",
