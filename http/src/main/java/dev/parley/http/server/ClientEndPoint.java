@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
@@ -19,6 +21,7 @@ import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.internal.HttpConnection;
 import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.eclipse.jetty.util.thread.Scheduler;
@@ -110,6 +113,30 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         }
         return speaking instanceof HTTP2Connection many
                 && !many.getSession().getStreams().isEmpty();
+    }
+
+    @Override
+    public boolean hasCertificate() {
+        try {
+            return getConnection() instanceof SslConnection secure
+                    && secure.getSSLEngine().getSession().getPeerCertificates().length > 0;
+        } catch (SSLPeerUnverifiedException none) {
+            return false;
+        }
+    }
+
+    /**
+     * A gRPC client keeps idle connections to all nodes. After a GOAWAY it repeats a call that it has just sent; after a bare close it
+     * cannot know whether that call happened.
+     */
+    @Override
+    public void dismiss() {
+        if (within(getConnection()) instanceof HTTP2Connection many
+                && !many.getSession().isClosed()) {
+            many.getSession().close(ErrorCode.NO_ERROR.code, "unauthenticated", Callback.NOOP);
+        } else {
+            close();
+        }
     }
 
     /** Runs a task that never waits on the thread that reads from this client, and from many others. */

@@ -21,6 +21,12 @@ final class Strangers {
         /** Whether a request is being answered, which is not cut off for the time. */
         boolean isBusy();
 
+        /** Whether the client has shown a certificate that TLS accepted. Such a connection may wait for its first request. */
+        boolean hasCertificate();
+
+        /** Asks the client to leave if the protocol allows that, and closes the connection otherwise or when called again. */
+        void dismiss();
+
         void close();
     }
 
@@ -76,7 +82,9 @@ final class Strangers {
                 over.add(entry.getKey());
             }
         }
-        over.stream().filter(stranger -> !stranger.isBusy()).forEach(Stranger::close);
+        over.stream()
+                .filter(stranger -> !stranger.isBusy() && !stranger.hasCertificate())
+                .forEach(Stranger::dismiss);
     }
 
     int count() {

@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.DataInputStream;
 import java.net.Socket;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -25,8 +27,11 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.Test;
 
-/** Clients that send before they have their answer. */
+/** Clients that send before they have their answer, or send no request at all. */
 final class ClientEndPointTest {
+    private static final byte SETTINGS = 4;
+    private static final byte GO_AWAY = 7;
+
     @Test
     void aRequestThatComesEarlyWaitsWithoutKeepingTheSelectorBusy() throws Exception {
         BlockingQueue<Callback> served = new LinkedBlockingQueue<>();
@@ -57,6 +62,41 @@ final class ClientEndPointTest {
         } finally {
             server.stop();
         }
+    }
+
+    @Test
+    void anUnauthenticatedGrpcConnectionGetsGoAwayBeforeItIsClosed() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        Server server = new Server();
+        var connector = new KeepAliveConnector(
+                server, new Strangers(nanos::get, () -> true), new GrpcConnections(new HttpConfiguration(), "h2c"));
+        connector.setHost("127.0.0.1");
+        connector.setIdleTimeout(0); // Jetty's own timeout sends a GOAWAY, too
+        server.addConnector(connector);
+        server.start();
+        try (Socket socket = new Socket("127.0.0.1", connector.getLocalPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
+            socket.getOutputStream().write(new byte[] {0, 0, 0, SETTINGS, 0, 0, 0, 0, 0});
+            var frames = new DataInputStream(socket.getInputStream());
+            skipPast(SETTINGS, frames);
+            skipPast(SETTINGS, frames); // the acknowledgement: the server has read all that was sent
+
+            nanos.set(Strangers.STAY_NANOS);
+            skipPast(GO_AWAY, frames);
+            assertEquals(-1, frames.read());
+        } finally {
+            server.stop();
+        }
+    }
+
+    /** Fails if the connection ends before an HTTP/2 frame of this type. */
+    private static void skipPast(byte type, DataInputStream frames) throws Exception {
+        int lengthAndType;
+        do {
+            lengthAndType = frames.readInt();
+            frames.skipNBytes(5 + (lengthAndType >>> 8)); // flags, stream and payload
+        } while ((byte) lengthAndType != type);
     }
 
     @Test

@@ -19,6 +19,7 @@ final class StrangersTest {
 
     private final class Client implements Strangers.Stranger {
         boolean busy;
+        boolean certified;
         boolean closed;
 
         Client() {
@@ -28,6 +29,16 @@ final class StrangersTest {
         @Override
         public boolean isBusy() {
             return busy;
+        }
+
+        @Override
+        public boolean hasCertificate() {
+            return certified;
+        }
+
+        @Override
+        public void dismiss() {
+            close();
         }
 
         @Override
@@ -57,6 +68,20 @@ final class StrangersTest {
         busy.busy = false;
         strangers.look();
         assertTrue(busy.closed);
+    }
+
+    @Test
+    void aClientWithACertificateMayWaitButStillMakesRoom() {
+        Client certified = new Client();
+        certified.certified = true;
+        nanos.addAndGet(30 * SECOND);
+        strangers.look();
+        assertFalse(certified.closed);
+
+        for (int i = 0; i < Strangers.COUNT_MAX; i++) {
+            new Client();
+        }
+        assertTrue(certified.closed);
     }
 
     @Test
