@@ -57,6 +57,9 @@ public enum MemoryBudget {
     /** Compiled JSON schemas of the configuration. */
     COMPILED_SCHEMAS(4),
 
+    /** Recent merges of configuration layers, which the instances of an application share. */
+    MERGED_LAYERS(4),
+
     /** Retained messages of all channels. */
     CHANNELS(16),
 

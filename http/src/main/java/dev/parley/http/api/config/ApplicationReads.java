@@ -34,9 +34,18 @@ import java.util.stream.Stream;
  * Reads the layers of applications at one revision, for Parley's own route and for Spring's. It checks the caller's permissions layer by
  * layer, and it is the only place that opens secrets for a client.
  */
-public record ApplicationReads(DigestReads reads, SealingKeys keys) {
+public final class ApplicationReads {
     /** The permissions for layers depend on which layers have entries, so they are checked during the read. */
     public static final RouteRights RIGHTS = RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
+
+    private final DigestReads reads;
+    private final SealingKeys keys;
+    private final MergeCache merges = new MergeCache();
+
+    public ApplicationReads(DigestReads reads, SealingKeys keys) {
+        this.reads = reads;
+        this.keys = keys;
+    }
 
     /** @param applications weakest first, without the shared one */
     public record Query(List<String> applications, List<String> profiles, boolean opensSecrets) {}
@@ -74,16 +83,14 @@ public record ApplicationReads(DigestReads reads, SealingKeys keys) {
                 caller.require(need);
             }
         }
-        LayerReader.Merged stored = LayerReader.merge(read, prefixes, reserveHeap);
+        MergeCache.Result merge = merges.merge(read, prefixes, reserveHeap);
+        LayerReader.Merged stored = merge.merged();
         // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
         // revoked.
         stored.layers().forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, range(layer.prefix()))));
-        List<ConfigLayer> withSecrets = stored.layers().stream()
-                .filter(layer -> query.opensSecrets()
-                        && layer.entries().values().stream().anyMatch(SealedText::occursIn))
-                .toList();
+        List<ConfigLayer> withSecrets = query.opensSecrets() ? merge.withSecrets() : List.of();
         withSecrets.forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.SECRET, range(layer.prefix()))));
-        return new Content(stored.layers(), () -> {
+        return new Content(merge.digest(), () -> {
             if (withSecrets.isEmpty()) {
                 return response.apply(new LayerStack(read.revision(), stored.layers()), stored.config());
             }

@@ -37,10 +37,14 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
     /**
      * What a read found.
      *
-     * @param layers everything that the response depends on
+     * @param digest of all layers that the response depends on
      * @param response called only when the client does not have these layers already
      */
-    record Content(List<ConfigLayer> layers, Supplier<Answer> response) {}
+    record Content(String digest, Supplier<Answer> response) {
+        Content(List<ConfigLayer> layers, Supplier<Answer> response) {
+            this(DigestReads.digest(layers), response);
+        }
+    }
 
     /** Reads the content from a snapshot. */
     @FunctionalInterface
@@ -70,7 +74,7 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
                 request.heap().require(bytes);
                 reserved[0] += bytes;
             });
-            String digest = digest(content.layers());
+            String digest = content.digest();
             Answer answer = Conditions.isKnown(request, digest)
                     ? Answer.of(304)
                     : content.response().get();
@@ -86,7 +90,7 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
         }
     }
 
-    private static String digest(List<ConfigLayer> layers) {
+    static String digest(List<ConfigLayer> layers) {
         Hasher digest = Hashing.sha256().newHasher();
         for (ConfigLayer layer : layers) {
             // The lengths keep different contents from running together into the same bytes.

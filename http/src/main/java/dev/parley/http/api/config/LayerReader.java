@@ -24,11 +24,26 @@ final class LayerReader {
     /** Roughly how much heap a stored byte takes while it is parsed, merged and rendered. */
     private static final int HEAP_PER_BYTE = 20;
 
+    /** What a merged value takes besides its name and its JSON. */
+    private static final int PROPERTY_BYTES = 256;
+
     /** Names are limited separately, so a merge stops growing at about this size. */
     private static final int HEAP_BYTES_MAX = 48 << 20;
 
     /** @param layers those that have entries, weakest first */
-    record Merged(List<ConfigLayer> layers, MergedConfig config) {}
+    record Merged(List<ConfigLayer> layers, MergedConfig config) {
+        /** An estimate. The members of an object repeat its name, so the names can be much larger than what is stored. */
+        long heapBytes() {
+            long stored = layers.stream()
+                    .flatMap(layer -> layer.entries().entrySet().stream())
+                    .mapToLong(entry -> entry.getKey().length() + entry.getValue().size())
+                    .sum();
+            long names = config.properties().stream()
+                    .mapToLong(property -> PROPERTY_BYTES + 2L * property.name().length())
+                    .sum();
+            return stored * HEAP_PER_BYTE + names;
+        }
+    }
 
     private record Entry(String path, Bytes json, long revision) {}
 

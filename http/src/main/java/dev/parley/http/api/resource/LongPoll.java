@@ -28,8 +28,14 @@ public final class LongPoll {
     private final Replica replica;
     private final LongSupplier nanos;
     private final BooleanSupplier stopping;
+    private final SharedWaits sharedWaits;
 
     public LongPoll(Replica replica, LongSupplier nanos, BooleanSupplier stopping) {
+        this(replica, nanos, stopping, new SharedWaits());
+    }
+
+    private LongPoll(Replica replica, LongSupplier nanos, BooleanSupplier stopping, SharedWaits sharedWaits) {
+        this.sharedWaits = sharedWaits;
         this.replica = replica;
         this.nanos = nanos;
         this.stopping = stopping;
@@ -37,7 +43,7 @@ public final class LongPoll {
 
     /** The same, with another view of the state. */
     public LongPoll on(Replica other) {
-        return other == replica ? this : new LongPoll(other, nanos, stopping);
+        return other == replica ? this : new LongPoll(other, nanos, stopping, sharedWaits);
     }
 
     /**
@@ -64,7 +70,13 @@ public final class LongPoll {
                 }
                 seen = read.revision();
             }
-            request.waits().during(() -> awaitChange(request, keyspace, List.of(KeyRange.single(key)), seen, deadline));
+            List<KeyRange> ranges = List.of(KeyRange.single(key));
+            request.waits().during(() -> awaitChange(keyspace, ranges, seen, () -> deadline - nanos.getAsLong(), () -> {
+                if (request.isClientGone()) {
+                    throw clientGone();
+                }
+                return true;
+            }));
         }
     }
 
@@ -81,34 +93,64 @@ public final class LongPoll {
             Duration wait,
             Function<OpenRead, Answer> evaluate) {
         long deadline = nanos.getAsLong() + wait.toNanos();
+        var subject = new SharedWaits.Subject(keyspace, ranges, replica instanceof ClientReplica);
+        boolean isWoken = false;
         while (true) {
             long seen;
-            try (OpenRead read = level.open(replica)) {
+            // After a timeout the node has to prove that it is current, or one that is cut off would answer 304 forever.
+            try (OpenRead read = isWoken ? level.reopen(replica) : level.open(replica)) {
                 Answer answer = answer(read, wait, evaluate);
                 if (answer.status() != 304 || stopping.getAsBoolean() || deadline - nanos.getAsLong() <= 0) {
                     return answer;
                 }
                 seen = read.revision();
             }
-            request.waits().during(() -> awaitChange(request, keyspace, ranges, seen, deadline));
+            isWoken = request.waits().during(() -> awaitTogether(request, subject, seen, deadline));
         }
     }
 
-    /** @return whether there may be one before the deadline */
-    private boolean awaitChange(Request request, Keyspace keyspace, List<KeyRange> ranges, long seen, long deadline) {
+    /** @return whether there may be a change before the deadline */
+    private boolean awaitTogether(Request request, SharedWaits.Subject subject, long seen, long deadline) {
+        SharedWaits.Observer observer =
+                goesOn -> awaitChange(subject.keyspace(), subject.ranges(), seen, CHECK_EVERY::toNanos, goesOn);
+        BooleanSupplier givesUp = () -> deadline - nanos.getAsLong() <= 0 || request.isClientGone();
+        try (SharedWaits.Member member = sharedWaits.join(subject, seen, observer, givesUp)) {
+            while (true) {
+                boolean hasGivenUp = member.hasGivenUp();
+                long left = deadline - nanos.getAsLong();
+                if (left <= 0) {
+                    return false;
+                }
+                if (hasGivenUp) {
+                    throw clientGone();
+                }
+                if (member.await(left)) {
+                    return !stopping.getAsBoolean();
+                }
+            }
+        }
+    }
+
+    private static Request.ClientGone clientGone() {
+        return new Request.ClientGone(new EOFException("the client closed the connection while it waited for a change"));
+    }
+
+    /**
+     * @param goesOn is asked after each {@link #CHECK_EVERY} without a change
+     * @return whether there may be a change
+     */
+    private boolean awaitChange(Keyspace keyspace, List<KeyRange> ranges, long seen, LongSupplier nanosLeft, BooleanSupplier goesOn) {
         long unchangedUpTo = seen;
-        for (long left = deadline - nanos.getAsLong(); left > 0 && !stopping.getAsBoolean(); ) {
+        for (long left; (left = nanosLeft.getAsLong()) > 0 && !stopping.getAsBoolean(); ) {
             Duration slice = Duration.ofNanos(Math.min(left, CHECK_EVERY.toNanos()));
             Replica.Change change = firstChange(keyspace, ranges, unchangedUpTo, slice);
             if (change.found()) {
                 return true;
             }
             unchangedUpTo = change.unchangedUpTo();
-            if (request.isClientGone()) {
-                throw new Request.ClientGone(
-                        new EOFException("the client closed the connection while it waited for a change"));
+            if (!goesOn.getAsBoolean()) {
+                break;
             }
-            left = deadline - nanos.getAsLong();
         }
         return false;
     }

@@ -8,6 +8,7 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Reading;
+import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,15 @@ public record ReadLevel(boolean stale, long revisionMin, Optional<Long> revision
     /** Opens the state; the caller closes it. @throws Problem when this node cannot provide it */
     public OpenRead open(Replica replica) {
         return opened(stale ? replica.readStale(least(), timeout) : replica.readLinearizable(least(), timeout));
+    }
+
+    /**
+     * Opens the state once more for a request that has opened it before. The node's state only advances and holds only committed changes, so
+     * it is linearizable for that request without another round trip to the other nodes.
+     */
+    OpenRead reopen(Replica replica) {
+        Optional<StateView> newest = stale ? Optional.empty() : replica.view();
+        return newest.map(view -> at(new OpenRead(view, 0, false))).orElseGet(() -> open(replica));
     }
 
     /** Answers from the state as soon as this node can provide it; does not wait. */

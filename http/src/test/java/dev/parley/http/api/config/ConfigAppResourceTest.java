@@ -135,6 +135,20 @@ class ConfigAppResourceTest {
     }
 
     @Test
+    void clientsShareAMergeOnlyIfTheySeeTheSameValues() {
+        set("orders/prod/pool", "1");
+        String rollout =
+                "{\"changes\":[{\"path\":\"orders/prod/pool\",\"value\":2}],\"stages\":[{\"labels\":\"zone=a\",\"for\":\"1h\"}]}";
+        HttpReply first = pollDuring(PROD, () -> server.post("/v1/config-rollouts", rollout));
+        String target = PROD + "&revision=" + first.revision();
+
+        assertEquals("{\"pool\":2}", server.get(target, CANARY).body());
+        assertEquals("{\"pool\":1}", server.get(target, "Parley-Client: web-2,zone=b").body());
+        assertEquals("{\"pool\":2}", server.get(target, "Parley-Client: web-3,zone=a").body());
+        assertEquals("{\"pool\":1}", server.get(target).body());
+    }
+
+    @Test
     void aChangeOfTheSharedApplicationWakesALongPoll() {
         assertEquals(
                 "{\"level\":1}",

@@ -1,0 +1,116 @@
+package dev.parley.http.api.config;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.primitives.Ints;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.data.Version;
+import dev.parley.store.view.ClusterState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+
+/**
+ * Remembers recent merges, because a change makes every instance of an application read the same layers at the same moment. Thread-safe.
+ *
+ * <p>At one revision, clients can differ only in the paths that roll-outs have touched. Each read therefore looks up just those paths, which
+ * also records the client as a reader of a roll-out, and shares the merge with all clients that see the same versions of them. Secrets stay
+ * sealed in the cache, and permissions are checked for each read.
+ */
+final class MergeCache {
+    /** Roughly what a cache entry takes besides its keys and values, and what each of those takes besides its bytes. */
+    private static final int OVERHEAD_BYTES = 256;
+
+    private record Layers(UUID store, long revision, List<Bytes> prefixes) {
+        long heapBytes() {
+            return OVERHEAD_BYTES * (1L + prefixes.size());
+        }
+    }
+
+    /** @param rolledOut the client's version of each path that a roll-out has touched */
+    private record ClientLayers(Layers layers, List<Optional<Version.Live>> rolledOut) {
+        long heapBytes() {
+            return layers.heapBytes()
+                    + rolledOut.stream()
+                            .mapToLong(version -> OVERHEAD_BYTES
+                                    + version.map(live -> live.value().size()).orElse(0))
+                            .sum();
+        }
+    }
+
+    /**
+     * @param digest the {@code ETag} of the layers
+     * @param withSecrets the layers that have sealed values
+     */
+    record Result(LayerReader.Merged merged, String digest, List<ConfigLayer> withSecrets) {}
+
+    private final Cache<Layers, List<Key>> rolledOutPaths = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(MemoryBudget.MERGED_LAYERS.bytes() / 4)
+            .weigher((Layers layers, List<Key> paths) -> Ints.saturatedCast(layers.heapBytes()
+                    + paths.stream()
+                            .mapToLong(path -> OVERHEAD_BYTES + path.bytes().size())
+                            .sum()))
+            .build();
+
+    private final Cache<ClientLayers, Result> merges = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(MemoryBudget.MERGED_LAYERS.bytes() / 4 * 3)
+            .weigher((ClientLayers layers, Result result) ->
+                    Ints.saturatedCast(layers.heapBytes() + result.merged().heapBytes()))
+            .build();
+
+    /** As {@link LayerReader#merge}. */
+    Result merge(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
+        if (isFromArchive(read)) {
+            return mergeNow(read, prefixes, reserveHeap);
+        }
+        var layers = new Layers(read.view().store(), read.revision(), prefixes);
+        var key = new ClientLayers(
+                layers,
+                rolledOutPaths(read, layers).stream()
+                        .map(path -> read.get(Keyspace.CONFIG, path))
+                        .toList());
+        Result result = merges.getIfPresent(key);
+        if (result == null) {
+            result = mergeNow(read, prefixes, reserveHeap);
+            merges.put(key, result);
+        }
+        return result;
+    }
+
+    private static boolean isFromArchive(OpenRead read) {
+        return read.revision() < read.view().position().revision()
+                && read.revision() < ClusterState.compactionRevision(read.view());
+    }
+
+    private List<Key> rolledOutPaths(OpenRead read, Layers layers) {
+        List<Key> known = rolledOutPaths.getIfPresent(layers);
+        if (known != null) {
+            return known;
+        }
+        List<Key> paths = new ArrayList<>();
+        for (Bytes prefix : layers.prefixes()) {
+            read.scan(Keyspace.CONFIG_TRAIL, KeyRange.prefix(prefix), false, (path, trail) -> paths.add(path));
+        }
+        rolledOutPaths.put(layers, paths);
+        return paths;
+    }
+
+    private static Result mergeNow(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
+        LayerReader.Merged merged = LayerReader.merge(read, prefixes, reserveHeap);
+        List<ConfigLayer> withSecrets = merged.layers().stream()
+                .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::occursIn))
+                .toList();
+        return new Result(merged, DigestReads.digest(merged.layers()), withSecrets);
+    }
+}
