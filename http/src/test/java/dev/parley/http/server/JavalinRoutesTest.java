@@ -109,14 +109,14 @@ class JavalinRoutesTest {
     }
 
     @Test
-    void noRouteOfTheConfigurationOrOfProcessesIsDirectExceptTheirStreams() {
+    void noRouteOfTheConfigurationOrOfProcessesIsDirectExceptThoseThatClientsWaitIn() {
         Set<String> direct = TestServer.routes().stream()
                 .filter(Route::isDirect)
                 .map(Route::template)
                 .filter(template -> template.matches("/v1/(config|singletons|processes).*"))
                 .collect(Collectors.toSet());
 
-        assertEquals(Set.of("/v1/config-watch", "/v1/processes/<name>/logs"), direct);
+        assertEquals(Set.of("/v1/config-apps/<application>", "/v1/config-watch", "/v1/processes/<name>/logs"), direct);
     }
 
     @ParameterizedTest

@@ -16,12 +16,14 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
-import io.javalin.http.Context;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** {@code /v1/config-apps/<application>}: the layers of an application and its profiles, read at one revision. */
+/**
+ * {@code /v1/config-apps/<application>}: the layers of an application and its profiles, read at one revision. The route is direct because
+ * every instance of an application waits in it, and a request that waits inside Javalin also holds the servlet's objects and a deep stack.
+ */
 public final class ConfigAppResource implements Resource {
     private static final List<String> PARAMETERS = Stream.concat(
                     ReadLevel.PARAMETERS.stream(), Stream.of("profiles", "as", "secrets", ConfigClients.PARAMETER))
@@ -36,12 +38,11 @@ public final class ConfigAppResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/config-apps/<application>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
-                .get(this::get));
+                .direct("GET", this::get));
     }
 
-    private Answer get(Context ctx) {
-        ApiRequest request = ApiRequest.of(ctx);
-        String application = ResourceNames.ofPath(ctx.pathParam("application"));
+    private Answer get(ApiRequest request, String name) {
+        String application = ResourceNames.ofPath(name);
         Params params = request.params(PARAMETERS);
         List<String> profiles = NameLists.profiles(
                 params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  * A path of the API: who may use it, how it is audited, and the handler of each method. A route cannot be created without its rights and its
  * audit class. It does not change once its resource has returned it.
  *
- * <p>Javalin serves the handlers that are added with {@link #get}, {@link #put}, {@link #post} and {@link #delete}. Only keys, streams and etcd's
- * API are {@linkplain #direct direct}.
+ * <p>Javalin serves the handlers that are added with {@link #get}, {@link #put}, {@link #post} and {@link #delete}. Only keys, streams, an
+ * application's layers and etcd's API are {@linkplain #direct direct}.
  */
 public final class Route implements EndpointMetadata {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
