@@ -36,7 +36,8 @@ final class LayerReader {
         long heapBytes() {
             long stored = layers.stream()
                     .flatMap(layer -> layer.entries().entrySet().stream())
-                    .mapToLong(entry -> entry.getKey().length() + entry.getValue().size())
+                    .mapToLong(
+                            entry -> entry.getKey().length() + entry.getValue().size())
                     .sum();
             long names = config.properties().stream()
                     .mapToLong(property -> PROPERTY_BYTES + 2L * property.name().length())

@@ -71,12 +71,13 @@ public final class LongPoll {
                 seen = read.revision();
             }
             List<KeyRange> ranges = List.of(KeyRange.single(key));
-            request.waits().during(() -> awaitChange(keyspace, ranges, seen, () -> deadline - nanos.getAsLong(), () -> {
-                if (request.isClientGone()) {
-                    throw clientGone();
-                }
-                return true;
-            }));
+            request.waits()
+                    .during(() -> awaitChange(keyspace, ranges, seen, () -> deadline - nanos.getAsLong(), () -> {
+                        if (request.isClientGone()) {
+                            throw clientGone();
+                        }
+                        return true;
+                    }));
         }
     }
 
@@ -97,7 +98,8 @@ public final class LongPoll {
         boolean isWoken = false;
         while (true) {
             long seen;
-            // After a timeout the node has to prove that it is current, or one that is cut off would answer 304 forever.
+            // After a timeout the node has to prove that it is current, or one that is cut off would answer 304
+            // forever.
             try (OpenRead read = isWoken ? level.reopen(replica) : level.open(replica)) {
                 Answer answer = answer(read, wait, evaluate);
                 if (answer.status() != 304 || stopping.getAsBoolean() || deadline - nanos.getAsLong() <= 0) {
@@ -132,14 +134,16 @@ public final class LongPoll {
     }
 
     private static Request.ClientGone clientGone() {
-        return new Request.ClientGone(new EOFException("the client closed the connection while it waited for a change"));
+        return new Request.ClientGone(
+                new EOFException("the client closed the connection while it waited for a change"));
     }
 
     /**
      * @param goesOn is asked after each {@link #CHECK_EVERY} without a change
      * @return whether there may be a change
      */
-    private boolean awaitChange(Keyspace keyspace, List<KeyRange> ranges, long seen, LongSupplier nanosLeft, BooleanSupplier goesOn) {
+    private boolean awaitChange(
+            Keyspace keyspace, List<KeyRange> ranges, long seen, LongSupplier nanosLeft, BooleanSupplier goesOn) {
         long unchangedUpTo = seen;
         for (long left; (left = nanosLeft.getAsLong()) > 0 && !stopping.getAsBoolean(); ) {
             Duration slice = Duration.ofNanos(Math.min(left, CHECK_EVERY.toNanos()));

@@ -143,8 +143,12 @@ class ConfigAppResourceTest {
         String target = PROD + "&revision=" + first.revision();
 
         assertEquals("{\"pool\":2}", server.get(target, CANARY).body());
-        assertEquals("{\"pool\":1}", server.get(target, "Parley-Client: web-2,zone=b").body());
-        assertEquals("{\"pool\":2}", server.get(target, "Parley-Client: web-3,zone=a").body());
+        assertEquals(
+                "{\"pool\":1}",
+                server.get(target, "Parley-Client: web-2,zone=b").body());
+        assertEquals(
+                "{\"pool\":2}",
+                server.get(target, "Parley-Client: web-3,zone=a").body());
         assertEquals("{\"pool\":1}", server.get(target).body());
     }
 
