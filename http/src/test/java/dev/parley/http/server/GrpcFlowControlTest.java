@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import dev.parley.http.etcd.message.LeaseKeepAliveRequest;
 import dev.parley.http.etcd.message.PutRequest;
 import dev.parley.http.etcd.message.RangeRequest;
+import dev.parley.http.etcd.message.RangeResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.eclipse.jetty.http2.ErrorCode;
 import org.eclipse.jetty.http2.Flags;
 import org.eclipse.jetty.http2.FlowControlStrategy;
 import org.eclipse.jetty.http2.frames.FrameType;
@@ -38,6 +40,9 @@ class GrpcFlowControlTest {
         server = TestServer.start();
         server.put("/v1/kv/large", "x".repeat(100_000));
         server.put("/v1/kv/medium", "x".repeat(10_000));
+        for (int i = 0; i < 10; i++) {
+            server.put("/v1/kv/shared-" + i, "shared-" + i);
+        }
     }
 
     @AfterAll
@@ -104,6 +109,41 @@ class GrpcFlowControlTest {
                 }
             }
         }
+    }
+
+    /** The responses of a batch are started when the first one has left, so a canceled first call must not hold them back. */
+    @Test
+    void callsThatShareAWriteGetTheirOwnAnswersWhenOthersAreCanceled() throws IOException {
+        int calls = 200;
+        ByteArrayOutputStream requests = new ByteArrayOutputStream();
+        Map<Integer, String> expected = new HashMap<>();
+        for (int i = 0; i < calls; i++) {
+            int stream = 2 * i + 1;
+            String key = "shared-" + i % 10;
+            Message range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+            requests.writeBytes(GrpcClient.rawStream(stream, "/etcdserverpb.KV/Range", range));
+            if (i % 3 == 0) {
+                byte[] cancel = ByteBuffer.allocate(Integer.BYTES).putInt(ErrorCode.CANCEL_STREAM_ERROR.code).array();
+                GrpcClient.frame(requests, FrameType.RST_STREAM.getType(), 0, stream, cancel);
+            } else {
+                expected.put(stream, key);
+            }
+        }
+        Map<Integer, String> answered = new HashMap<>();
+        try (Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write(GrpcClient.rawPreface(1 << 20));
+            socket.getOutputStream().write(requests.toByteArray());
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            while (answered.size() < expected.size()) {
+                RawFrame frame = RawFrame.read(in);
+                if (frame.type() == FrameType.DATA && expected.containsKey(frame.stream())) {
+                    ByteString message = ByteString.copyFrom(frame.payload()).substring(GrpcWriter.HEAD_BYTES);
+                    answered.put(frame.stream(), RangeResponse.parseFrom(message).getKvs(0).getValue().toStringUtf8());
+                }
+            }
+        }
+        assertEquals(expected, answered);
     }
 
     private record RawFrame(FrameType type, boolean endsStream, int stream, byte[] payload) {
