@@ -88,11 +88,12 @@ final class TrainCommand implements Runnable {
 
     /** With what clients do most, in turn, because methods that see only one kind of call are compiled for that kind. */
     private void keepBusy(Endpoint endpoint, InetSocketAddress address, Duration time) {
-        BenchPlan plan = plan(address, time.dividedBy(4 * ROUNDS), BenchAccess.OPEN);
+        BenchPlan plan = plan(address, time.dividedBy(6 * ROUNDS), BenchAccess.OPEN);
         for (int round = 0; round < ROUNDS; round++) {
             for (Workload workload : List.of(Workload.PUT, Workload.GET, Workload.MIXED)) {
                 Bench.run(plan.with(workload, CONNECTIONS, plan.duration()), round, System::nanoTime);
             }
+            putAndGet(plan.by(Protocol.GRPC), CONNECTIONS);
             long end = System.nanoTime() + plan.duration().toNanos();
             Bench.run(plan.with(Workload.BULK, 2, plan.duration().dividedBy(3)), round, System::nanoTime);
             while (System.nanoTime() - end < 0) {
@@ -108,7 +109,10 @@ final class TrainCommand implements Runnable {
     /** The ZooKeeper servers of several nodes agree by other code than a single one needs. */
     private void trainCluster(Duration time) {
         try (var nodes = new TrainingNodes(data.resolve("three"), CLUSTER, port, Map.of())) {
-            putAndGet(plan(nodes.address(), time.dividedBy(2), BenchAccess.OPEN));
+            BenchPlan plan = plan(nodes.address(), time.dividedBy(4), BenchAccess.OPEN);
+            putAndGet(plan, CONNECTIONS);
+            // A single client makes the most log entries and read indexes, whose code would otherwise not count as hot.
+            putAndGet(plan.by(Protocol.GRPC), 1);
         }
     }
 
@@ -127,7 +131,7 @@ final class TrainCommand implements Runnable {
                         Optional.of(
                                 ClientTls.context(Optional.of(security.authority()), Optional.empty(), Instant.now())));
                 if (time.isPositive()) {
-                    putAndGet(plan(node.address(), time.dividedBy(2), access));
+                    putAndGet(plan(node.address(), time.dividedBy(2), access), CONNECTIONS);
                 }
             }
         } catch (IOException | GeneralSecurityException failure) {
@@ -150,9 +154,9 @@ final class TrainCommand implements Runnable {
         }
     }
 
-    private static void putAndGet(BenchPlan plan) {
+    private static void putAndGet(BenchPlan plan, int connections) {
         for (Workload workload : List.of(Workload.PUT, Workload.GET)) {
-            Bench.run(plan.with(workload, CONNECTIONS, plan.duration()), 0, System::nanoTime);
+            Bench.run(plan.with(workload, connections, plan.duration()), 0, System::nanoTime);
         }
     }
 
