@@ -142,6 +142,16 @@ public final class Mesh implements AutoCloseable {
         return offer(node, priority, new Frame.Letter(service, content).encode());
     }
 
+    /**
+     * As {@link #send} with {@link Priority#CONTROL}, for a small message that a client waits for. It spares the time that waking the link's
+     * thread takes.
+     */
+    public boolean sendUrgent(String node, int service, Bytes content) {
+        Map<LinkType, PeerLink> lanes = links.get(node);
+        return lanes != null
+                && lanes.get(LinkType.CONTROL).offerUrgent(Priority.CONTROL, new Frame.Letter(service, content).encode());
+    }
+
     /** {@link #send} to every peer. @return to how many */
     public int sendToAll(int service, Priority priority, Bytes content) {
         byte[] message = new Frame.Letter(service, content).encode();

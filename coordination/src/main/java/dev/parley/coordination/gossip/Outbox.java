@@ -19,6 +19,11 @@ final class Outbox {
 
     private final Condition changed = lock.newCondition();
     private boolean open;
+
+    /** Whether the thread that sends is waiting in {@link #take}. */
+    private boolean isWireFree;
+
+    private boolean isWireLent;
     private int messages;
     private int bytes;
 
@@ -71,13 +76,39 @@ final class Outbox {
         }
     }
 
+    /** Lets the caller send one message itself, if nothing waits and nothing is being sent. {@link #returnWire} must follow. */
+    boolean borrowWire() {
+        lock.lock();
+        try {
+            boolean granted = open && isWireFree && !isWireLent && messages == 0;
+            isWireLent |= granted;
+            return granted;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void returnWire() {
+        lock.lock();
+        try {
+            isWireLent = false;
+            if (messages > 0) {
+                changed.signalAll();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Waits for the most urgent message; empty when the outbox is shut. */
     Optional<byte[]> take() throws InterruptedException {
         lock.lock();
         try {
-            while (open && messages == 0) {
+            isWireFree = true;
+            while (open && (messages == 0 || isWireLent)) {
                 changed.await();
             }
+            isWireFree = false;
             for (Deque<byte[]> queue : waiting.values()) {
                 byte[] first = queue.poll();
                 if (first != null) {

@@ -62,6 +62,22 @@ final class PeerLink implements AutoCloseable {
         return session.get().outbox.offer(priority, message);
     }
 
+    /** As {@link #offer}, but an idle link sends the message on the calling thread, which does not wait for the network. */
+    boolean offerUrgent(Priority priority, byte[] message) {
+        Session now = session.get();
+        if (!now.outbox.borrowWire()) {
+            return now.outbox.offer(priority, message);
+        }
+        // If the send hangs, the probes behind it do not leave, and the failure detector resets the link.
+        now.wire.join().beginSend(message).whenComplete((sent, failure) -> {
+            if (failure != null) {
+                now.end();
+            }
+            now.outbox.returnWire();
+        });
+        return true;
+    }
+
     /** Gives the present connection up. */
     void reset() {
         session.get().end();

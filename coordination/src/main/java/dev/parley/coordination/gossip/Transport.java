@@ -1,5 +1,7 @@
 package dev.parley.coordination.gossip;
 
+import java.util.concurrent.CompletableFuture;
+
 /** How connections to other nodes are made. */
 public interface Transport {
     /**
@@ -18,6 +20,15 @@ public interface Transport {
          * @throws LinkFailure when the connection is broken, or takes nothing for too long
          */
         void send(byte[] message);
+
+        /**
+         * As {@link #send}, but without waiting. The default suits a wire that never waits.
+         *
+         * @return completes when the next message may be sent
+         */
+        default CompletableFuture<?> beginSend(byte[] message) {
+            return CompletableFuture.runAsync(() -> send(message), Runnable::run);
+        }
 
         /** At once, also while somebody sends. Any thread; may be called twice. */
         @Override

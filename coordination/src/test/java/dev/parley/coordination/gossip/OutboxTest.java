@@ -1,11 +1,17 @@
 package dev.parley.coordination.gossip;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.data.MemoryBudget;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** What is urgent does not wait behind what is large. */
@@ -75,5 +81,24 @@ class OutboxTest {
             }
         }
         assertEquals(MemoryBudget.PEER_OUTBOXES.bytes(), 2 * bytesForOnePeer);
+    }
+
+    /** A connection takes one message at a time, and messages of one priority keep their order. */
+    @Test
+    void theWireIsLentOnlyWhileNothingElseIsSentOrWaiting() throws Exception {
+        Outbox lending = new Outbox(10, 100);
+        lending.open();
+        assertFalse(lending.borrowWire(), "the link's thread is still busy");
+
+        FutureTask<Optional<byte[]>> taken = new FutureTask<>(lending::take);
+        Thread.ofVirtual().start(taken);
+        await().atMost(Duration.ofMinutes(1)).until(lending::borrowWire);
+        assertFalse(lending.borrowWire(), "it is lent already");
+
+        assertTrue(lending.offer(Priority.CONTROL, new byte[] {7}));
+        assertThrows(TimeoutException.class, () -> taken.get(100, TimeUnit.MILLISECONDS));
+        lending.returnWire();
+        assertFalse(lending.borrowWire(), "a message is waiting, or being sent");
+        assertEquals(7, taken.get(1, TimeUnit.MINUTES).orElseThrow()[0]);
     }
 }

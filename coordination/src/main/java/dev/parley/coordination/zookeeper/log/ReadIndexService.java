@@ -4,7 +4,6 @@ import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.PeerService;
-import dev.parley.coordination.gossip.Priority;
 import dev.parley.coordination.zookeeper.server.CommittedTree;
 import dev.parley.coordination.zookeeper.server.CommittedTree.Look;
 import dev.parley.coordination.zookeeper.server.ServingMember;
@@ -90,7 +89,7 @@ public final class ReadIndexService implements PeerService {
     private boolean ask(Set<String> nodes, Followed log, long mine, Voter self) {
         Bytes request = new ReadIndexMessage.Request(mine, log.paths().log()).encode();
         long sent = nodes.stream()
-                .filter(node -> mesh.send(node, SERVICE, Priority.CONTROL, request))
+                .filter(node -> mesh.sendUrgent(node, SERVICE, request))
                 .count();
         return 2 * (sent + (self.votes() ? 1 : 0)) > self.ensemble().size();
     }
@@ -154,7 +153,7 @@ public final class ReadIndexService implements PeerService {
                                 log,
                                 server,
                                 asked,
-                                answer -> mesh.send(from.node(), SERVICE, Priority.CONTROL, answer.encode()))));
+                                answer -> mesh.sendUrgent(from.node(), SERVICE, answer.encode()))));
         }
     }
 

@@ -82,7 +82,12 @@ final class PeerTransport implements Transport, AutoCloseable {
     private record SocketWire(WebSocket socket) implements Wire {
         @Override
         public void send(byte[] message) {
-            await(socket.sendBinary(ByteBuffer.wrap(message), true), SEND_WITHIN);
+            await(beginSend(message), SEND_WITHIN);
+        }
+
+        @Override
+        public CompletableFuture<?> beginSend(byte[] message) {
+            return socket.sendBinary(ByteBuffer.wrap(message), true);
         }
 
         @Override
