@@ -7,6 +7,7 @@ import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.EtcdNode;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Request.ClientGone;
+import dev.parley.store.replica.Replica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -235,9 +236,13 @@ final class GrpcReader {
         }
     }
 
+    /** Like etcd, this waits out a short election: all nodes are affected by it, so the client would gain nothing by moving. */
     private void requireLeader() {
-        if (needsLeader && !node.replica().status().ready()) {
-            throw EtcdFailure.noLeader();
+        if (needsLeader) {
+            Replica.Status status = node.replica().status();
+            if (!status.ready() && !status.accepting()) {
+                throw EtcdFailure.noLeader();
+            }
         }
     }
 

@@ -2,11 +2,18 @@ package dev.parley.http.server;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
+import dev.parley.http.etcd.message.WatchCancelRequest;
+import dev.parley.http.etcd.message.WatchCreateRequest;
+import dev.parley.http.etcd.message.WatchRequest;
+import dev.parley.http.etcd.message.WatchResponse;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.ReplicaConfig;
 import dev.parley.store.replica.SingleNode;
 import java.time.Duration;
+import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;
 
 /** All nodes lose the log at once during an election, so a load balancer that dropped them would have none left. */
@@ -34,6 +41,34 @@ class ReadinessDuringElectionTest {
             node.disconnect();
             node.awaitNotReady(TIMEOUT);
             assertEquals(200, server.get("/readyz").status());
+        }
+    }
+
+    @Test
+    void aWatchThatRequiresALeaderGoesOnWhileRequestsWaitForTheLog() throws Exception {
+        HttpFields headers = HttpFields.build().put("content-type", "application/grpc").put("hasleader", "true");
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")))
+                .build();
+        WatchRequest cancel = WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.getDefaultInstance())
+                .build();
+        WatchResponse type = WatchResponse.getDefaultInstance();
+        try (SingleNode node = nodeWithGrace(Duration.ofHours(1));
+                TestServer server = serve(node.replica());
+                GrpcClient client = new GrpcClient(server.port())) {
+            GrpcClient.Call watch = client.call("etcdserverpb.Watch/Watch", headers).send(create).send(create);
+            assertTrue(watch.next(type).getCreated());
+            assertTrue(watch.next(type).getCreated());
+            node.disconnect();
+            node.awaitNotReady(TIMEOUT);
+
+            // The node checks for a leader before it reads each message, so the second answer proves that it has checked.
+            assertTrue(watch.send(cancel).next(type).getCanceled());
+            WatchRequest second = WatchRequest.newBuilder()
+                    .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(1))
+                    .build();
+            assertTrue(watch.send(second).next(type).getCanceled());
         }
     }
 
