@@ -46,7 +46,7 @@ public enum MemoryBudget {
     MEMTABLES(48),
 
     /** Key ranges that scans found empty, and the recently written keys that invalidate them; half each. */
-    EMPTY_RANGES(8),
+    EMPTY_RANGES(6),
 
     /** The keys of recent changes, which new watches are compared with. */
     RECENT_CHANGES(6),
@@ -58,7 +58,7 @@ public enum MemoryBudget {
     COMPILED_SCHEMAS(4),
 
     /** Recent merges of configuration layers, which the instances of an application share. */
-    MERGED_LAYERS(4),
+    MERGED_LAYERS(2),
 
     /** Retained messages of all channels. */
     CHANNELS(16),
