@@ -14,7 +14,10 @@ import org.eclipse.jetty.server.ConnectionMetaData;
  */
 final class GrpcBatches {
     private static final String ATTRIBUTE = GrpcBatches.class.getName();
-    private static final int BATCH_MAX = 64;
+    private static final int BATCH_MAX = 32;
+
+    /** The time that Jetty takes to assemble a write grows with the square of its frames. */
+    private static final int RESPONSES_PER_WRITE_MAX = 16;
 
     /** Builds one response. It does not throw, and never waits for the client. */
     @FunctionalInterface
@@ -57,12 +60,20 @@ final class GrpcBatches {
     }
 
     private static void send(List<GrpcWriter.LastWrite> batch) {
-        // Jetty writes at once if it is idle. While it reports the end of a write, it gathers new frames for the next
-        // one.
-        batch.getFirst().start(() -> batch.subList(1, batch.size()).forEach(write -> write.start(() -> {})));
+        start(batch, 1);
         if (!batch.stream().allMatch(GrpcWriter.LastWrite::isDone)) {
             // This thread must not wait, because the tasks in the queue hold views of the state.
             Thread.ofVirtual().name("parley-grpc-slow-client").start(() -> batch.forEach(GrpcWriter.LastWrite::await));
         }
+    }
+
+    /** Jetty writes at once if it is idle, but while it reports the end of a write, it gathers new frames for the next one. */
+    private static void start(List<GrpcWriter.LastWrite> writes, int count) {
+        if (writes.isEmpty()) {
+            return;
+        }
+        int last = Math.min(count, writes.size()) - 1;
+        writes.subList(0, last).forEach(write -> write.start(() -> {}));
+        writes.get(last).start(() -> start(writes.subList(last + 1, writes.size()), RESPONSES_PER_WRITE_MAX));
     }
 }
