@@ -4,7 +4,7 @@ import dev.parley.store.data.Bytes;
 
 /**
  * What uses the links: groups, channels, chat. Called on the links' threads, from one peer's lane one call at a time; a
- * call that blocks holds up that lane of that peer, and nothing else.
+ * call that blocks on the data lane holds up that lane of that peer, and nothing else. A call on the control lane must not block.
  */
 public interface PeerService {
     /** @throws dev.parley.store.data.Malformed when nothing of ours sends that; ends the connection */

@@ -17,6 +17,11 @@ public interface WebSocketHandler {
 
     Limits limits();
 
+    /** Whether no call waits for a disk or the network. The server then calls the handler on the thread that reads from all clients. */
+    default boolean neverBlocks() {
+        return false;
+    }
+
     void opened(WebSocketSession session);
 
     /** @throws WebSocketClosing to end the connection */

@@ -35,6 +35,7 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     private final ManagedSelector selector;
     private final String address;
     private volatile boolean belongs;
+    private volatile boolean neverBlocks;
 
     /** Whether the selector goes on watching for input although it has reported some. */
     private volatile boolean staysWatched;
@@ -164,15 +165,22 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
         return task;
     }
 
+    /** Declares that whatever is read from this connection is handled without blocking, although Jetty assumes otherwise. */
+    void readOnSelector() {
+        neverBlocks = true;
+    }
+
     /**
-     * Jetty can read HTTP/2 with or without blocking, and prefers to wake another thread that takes over the selector. That costs more than
-     * a small call, and {@link GrpcHandler} never blocks.
+     * Before Jetty runs a task that may block, it wakes another thread to take over the selector, which costs more than a small message.
+     * It prefers that for HTTP/2 as well, although {@link GrpcHandler} never blocks.
      */
     private @Nullable Runnable withoutHandOver(@Nullable Runnable task) {
-        if (task == null || Invocable.getInvocationType(task) != InvocationType.EITHER || !isHttp2()) {
-            return task;
+        if (task == null) {
+            return null;
         }
-        return Invocable.from(InvocationType.NON_BLOCKING, () -> Invocable.invokeNonBlocking(task));
+        return neverBlocks || Invocable.getInvocationType(task) == InvocationType.EITHER && isHttp2()
+                ? Invocable.from(InvocationType.NON_BLOCKING, () -> Invocable.invokeNonBlocking(task))
+                : task;
     }
 
     private boolean isHttp2() {

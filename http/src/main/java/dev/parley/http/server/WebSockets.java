@@ -28,6 +28,9 @@ final class WebSockets {
      * @return false when the handshake is malformed; then nothing was sent
      */
     boolean upgrade(Request request, Response response, Callback callback, WebSocketHandler handler) {
+        if (handler.neverBlocks()) {
+            ClientEndPoint.of(request).ifPresent(ClientEndPoint::readOnSelector);
+        }
         return ServerWebSocketContainer.get(request.getContext())
                 .upgrade(
                         (handshake, answer, refused) -> new WebSocketConnection(handler, open),

@@ -72,6 +72,12 @@ public final class LinkResource implements Resource {
             return new Limits(LinkType.MESSAGE_BYTES_MAX, IDLE_MAX);
         }
 
+        /** Every linearizable read waits for two messages on the control lane. */
+        @Override
+        public boolean neverBlocks() {
+            return lane == LinkType.CONTROL;
+        }
+
         @Override
         public void opened(WebSocketSession opened) {
             session = opened;
