@@ -186,9 +186,11 @@ final class OpenWatches {
         long newest = view.position().revision();
         int bytes = 0;
         endCompacted(ClusterState.compactionRevision(view), next);
+        List<OpenWatch> awake = List.copyOf(byId.values());
         while (bytes < BYTES_AT_ONCE) {
-            List<OpenWatch> awake =
-                    byId.values().stream().filter(watch -> !watch.rests).toList();
+            awake = awake.stream()
+                    .filter(watch -> !watch.rests && byId.get(watch.id) == watch)
+                    .toList();
             awake.forEach(watch -> look(watch, view, newest, next));
             Optional<OpenWatch> first = awake.stream()
                     .filter(watch -> watch.found.isPresent())
@@ -198,6 +200,7 @@ final class OpenWatches {
                     return next; // progress has to wait for the result, which wakes the watch
                 }
                 if (isProgressDue() && wakeThoseBehind(newest)) {
+                    awake = List.copyOf(byId.values());
                     continue;
                 }
                 notifyOfProgress(newest, next);
