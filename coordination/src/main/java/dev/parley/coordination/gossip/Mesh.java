@@ -149,7 +149,8 @@ public final class Mesh implements AutoCloseable {
     public boolean sendUrgent(String node, int service, Bytes content) {
         Map<LinkType, PeerLink> lanes = links.get(node);
         return lanes != null
-                && lanes.get(LinkType.CONTROL).offerUrgent(Priority.CONTROL, new Frame.Letter(service, content).encode());
+                && lanes.get(LinkType.CONTROL)
+                        .offerUrgent(Priority.CONTROL, new Frame.Letter(service, content).encode());
     }
 
     /** {@link #send} to every peer. @return to how many */

@@ -2,6 +2,7 @@ package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
 import dev.parley.http.message.Request;
+import java.util.List;
 import java.util.Optional;
 
 /** The client's side of a call with several messages. One thread reads. Messages are sent one at a time, by any thread. */
@@ -17,6 +18,11 @@ public interface EtcdExchange {
 
     /** Sends a message at once, and waits until the client's connection has taken it. @throws Request.ClientGone as {@link #next} */
     void send(Message message);
+
+    /** As {@link #send} for each message, in order. They may share a write. */
+    default void sendAll(List<? extends Message> messages) {
+        messages.forEach(this::send);
+    }
 
     /** Has the one who reads fail with this, now or with the next message. Any thread. */
     void end(EtcdFailure why);

@@ -98,7 +98,7 @@ final class WatchSession implements AutoCloseable {
         try {
             List<WatchResponse> next = next();
             while (!next.isEmpty()) {
-                next.forEach(exchange::send);
+                exchange.sendAll(next);
                 next = next();
             }
         } catch (Request.ClientGone gone) {

@@ -9,6 +9,7 @@ import dev.parley.http.etcd.EtcdNode;
 import dev.parley.http.etcd.UnaryReply;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.WaitTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.eclipse.jetty.server.Request;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One call of gRPC. */
 final class GrpcExchange implements EtcdExchange {
+    private static final int SHARED_WRITE_BYTES_MAX = 128 << 10;
+
     private final GrpcReader reader;
     private final GrpcWriter writer;
     private final Function<Caller, CallScope> scopeOf;
@@ -89,9 +92,25 @@ final class GrpcExchange implements EtcdExchange {
         int large = Math.max(0, message.getSerializedSize() - HeapShare.UNCOUNTED_BYTES);
         scope().heap().require(large);
         try {
-            writer.write(message);
+            writer.write(List.of(message));
         } finally {
             scope().heap().release(large);
+        }
+    }
+
+    /** Sends the messages one by one if they are large, or if there is no memory for a copy of them all. */
+    @Override
+    public void sendAll(List<? extends Message> messages) {
+        long bytes = messages.stream().mapToLong(Message::getSerializedSize).sum();
+        long counted = Math.max(0, bytes - HeapShare.UNCOUNTED_BYTES);
+        if (bytes > SHARED_WRITE_BYTES_MAX || !scope().heap().take(counted)) {
+            messages.forEach(this::send);
+            return;
+        }
+        try {
+            writer.write(messages);
+        } finally {
+            scope().heap().release(counted);
         }
     }
 

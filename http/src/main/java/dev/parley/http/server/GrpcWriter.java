@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -91,9 +92,9 @@ final class GrpcWriter {
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/grpc");
     }
 
-    /** Sends a message, and waits until the client has taken it. */
-    void write(Message message) {
-        ByteBuffer framed = framed(message);
+    /** Sends messages, and waits until the client has taken them. */
+    void write(List<? extends Message> messages) {
+        ByteBuffer framed = framed(messages);
         writing.lock();
         try {
             begin();
@@ -177,18 +178,25 @@ final class GrpcWriter {
         }
     }
 
-    private static ByteBuffer framed(Message message) {
-        int size = message.getSerializedSize();
-        byte[] bytes = new byte[HEAD_BYTES + size];
-        ByteBuffer.wrap(bytes).put((byte) 0).putInt(size);
-        try {
-            CodedOutputStream out = CodedOutputStream.newInstance(bytes, HEAD_BYTES, size);
-            message.writeTo(out);
-            out.checkNoSpaceLeft();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+    private static ByteBuffer framed(List<? extends Message> messages) {
+        int total = 0;
+        for (Message message : messages) {
+            total += HEAD_BYTES + message.getSerializedSize();
         }
-        return ByteBuffer.wrap(bytes);
+        ByteBuffer bytes = ByteBuffer.allocate(total);
+        for (Message message : messages) {
+            int size = message.getSerializedSize();
+            bytes.put((byte) 0).putInt(size);
+            try {
+                CodedOutputStream out = CodedOutputStream.newInstance(bytes.array(), bytes.position(), size);
+                message.writeTo(out);
+                out.checkNoSpaceLeft();
+            } catch (IOException impossible) {
+                throw new UncheckedIOException(impossible);
+            }
+            bytes.position(bytes.position() + size);
+        }
+        return bytes.flip();
     }
 
     /**
@@ -204,7 +212,7 @@ final class GrpcWriter {
         }
         try (reply) {
             switch (reply) {
-                case UnaryReply.Whole(Message message) -> writeInPieces(framed(message));
+                case UnaryReply.Whole(Message message) -> writeInPieces(framed(List.of(message)));
                 case StreamedReply streamed -> writeStreamed(streamed);
             }
         }
@@ -225,7 +233,7 @@ final class GrpcWriter {
             return Optional.empty();
         }
         trailers.put(SUCCESS);
-        return Optional.of(new LastWrite(framed(message), callback));
+        return Optional.of(new LastWrite(framed(List.of(message)), callback));
     }
 
     /** A write that ends its call. It holds a part of the connection's window, so it must be started. */

@@ -120,10 +120,14 @@ class GrpcFlowControlTest {
         for (int i = 0; i < calls; i++) {
             int stream = 2 * i + 1;
             String key = "shared-" + i % 10;
-            Message range = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+            Message range = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .build();
             requests.writeBytes(GrpcClient.rawStream(stream, "/etcdserverpb.KV/Range", range));
             if (i % 3 == 0) {
-                byte[] cancel = ByteBuffer.allocate(Integer.BYTES).putInt(ErrorCode.CANCEL_STREAM_ERROR.code).array();
+                byte[] cancel = ByteBuffer.allocate(Integer.BYTES)
+                        .putInt(ErrorCode.CANCEL_STREAM_ERROR.code)
+                        .array();
                 GrpcClient.frame(requests, FrameType.RST_STREAM.getType(), 0, stream, cancel);
             } else {
                 expected.put(stream, key);
@@ -139,7 +143,12 @@ class GrpcFlowControlTest {
                 RawFrame frame = RawFrame.read(in);
                 if (frame.type() == FrameType.DATA && expected.containsKey(frame.stream())) {
                     ByteString message = ByteString.copyFrom(frame.payload()).substring(GrpcWriter.HEAD_BYTES);
-                    answered.put(frame.stream(), RangeResponse.parseFrom(message).getKvs(0).getValue().toStringUtf8());
+                    answered.put(
+                            frame.stream(),
+                            RangeResponse.parseFrom(message)
+                                    .getKvs(0)
+                                    .getValue()
+                                    .toStringUtf8());
                 }
             }
         }

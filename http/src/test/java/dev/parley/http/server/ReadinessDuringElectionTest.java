@@ -46,7 +46,8 @@ class ReadinessDuringElectionTest {
 
     @Test
     void aWatchThatRequiresALeaderGoesOnWhileRequestsWaitForTheLog() throws Exception {
-        HttpFields headers = HttpFields.build().put("content-type", "application/grpc").put("hasleader", "true");
+        HttpFields headers =
+                HttpFields.build().put("content-type", "application/grpc").put("hasleader", "true");
         WatchRequest create = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")))
                 .build();
@@ -57,13 +58,16 @@ class ReadinessDuringElectionTest {
         try (SingleNode node = nodeWithGrace(Duration.ofHours(1));
                 TestServer server = serve(node.replica());
                 GrpcClient client = new GrpcClient(server.port())) {
-            GrpcClient.Call watch = client.call("etcdserverpb.Watch/Watch", headers).send(create).send(create);
+            GrpcClient.Call watch = client.call("etcdserverpb.Watch/Watch", headers)
+                    .send(create)
+                    .send(create);
             assertTrue(watch.next(type).getCreated());
             assertTrue(watch.next(type).getCreated());
             node.disconnect();
             node.awaitNotReady(TIMEOUT);
 
-            // The node checks for a leader before it reads each message, so the second answer proves that it has checked.
+            // The node checks for a leader before it reads each message, so the second answer proves that it has
+            // checked.
             assertTrue(watch.send(cancel).next(type).getCanceled());
             WatchRequest second = WatchRequest.newBuilder()
                     .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(1))

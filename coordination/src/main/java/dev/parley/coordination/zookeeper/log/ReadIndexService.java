@@ -150,10 +150,7 @@ public final class ReadIndexService implements PeerService {
                 followed.filter(log -> log.paths().log().equals(ofLog)).ifPresent(log -> log.server()
                         .get()
                         .ifPresent(server -> answer(
-                                log,
-                                server,
-                                asked,
-                                answer -> mesh.sendUrgent(from.node(), SERVICE, answer.encode()))));
+                                log, server, asked, answer -> mesh.sendUrgent(from.node(), SERVICE, answer.encode()))));
         }
     }
 
