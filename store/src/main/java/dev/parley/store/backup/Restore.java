@@ -6,11 +6,14 @@ import dev.parley.store.state.RestoreCleanup;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableMigration;
+import dev.parley.store.view.Access;
+import dev.parley.store.view.ClusterState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -23,8 +26,11 @@ public final class Restore {
 
     /** How it went. */
     public sealed interface Result {
-        /** @param position of the new state; its log begins behind it */
-        record Restored(Contents contents, Position position) implements Result {}
+        /**
+         * @param position of the new state; its log begins behind it
+         * @param hasTokens whether the state contains access tokens, which are valid only under the id of the cluster that issued them
+         */
+        record Restored(Contents contents, Position position, boolean hasTokens) implements Result {}
 
         /** Nothing was written. */
         record Refused(Verdict.Damaged damage) implements Result {}
@@ -46,12 +52,11 @@ public final class Restore {
     public static Result into(ArchiveFile archive, Path tables, UUID store, UUID log, Consumer<Path> replay) {
         return switch (Archive.verify(archive)) {
             case Verdict.Damaged damaged -> new Result.Refused(damaged);
-            case Verdict.Sound(Contents contents) ->
-                new Result.Restored(contents, write(archive, tables, store, log, replay));
+            case Verdict.Sound(Contents contents) -> write(archive, contents, tables, store, log, replay);
         };
     }
 
-    private static Position write(ArchiveFile archive, Path tables, UUID store, UUID log, Consumer<Path> replay) {
+    private static Result write(ArchiveFile archive, Contents contents, Path tables, UUID store, UUID log, Consumer<Path> replay) {
         Path aside = tables.resolveSibling(tables.getFileName() + ".restoring");
         try {
             Files.createDirectory(aside);
@@ -60,10 +65,14 @@ public final class Restore {
                     throw new StoreFailure(archive + " changed while it was read: " + damaged);
                 }
                 replay.accept(aside);
-                Position position = TableMigration.toCluster(aside, store, log, RestoreCleanup::begin);
+                var hasTokens = new AtomicBoolean();
+                Position position = TableMigration.toCluster(aside, store, log, state -> {
+                    hasTokens.set(!Access.all(state, Access.Family.TOKEN, ClusterState.revision(state)).isEmpty());
+                    return RestoreCleanup.begin(state);
+                });
                 Files.move(aside, tables, StandardCopyOption.ATOMIC_MOVE);
                 Archive.sync(tables.toAbsolutePath().getParent());
-                return position;
+                return new Result.Restored(contents, position, hasTokens.get());
             } catch (IOException | RuntimeException failure) {
                 delete(aside);
                 throw failure;

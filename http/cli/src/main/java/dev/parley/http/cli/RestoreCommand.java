@@ -1,5 +1,6 @@
 package dev.parley.http.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
@@ -47,7 +48,8 @@ final class RestoreCommand extends PrintingCommand {
     @Option(
             names = "--cluster.id",
             paramLabel = "<name>",
-            description = "Of the new cluster. Without it one is made up from the old.")
+            description = "The id of the new cluster. Default: the old id with a random suffix. Existing tokens remain"
+                    + " valid only if you give the old id.")
     String cluster = "";
 
     @Option(
@@ -120,6 +122,17 @@ final class RestoreCommand extends PrintingCommand {
         }
     }
 
+    /** With JSON output, standard error is reserved for a problem, so the result carries the warning. */
+    private void warnOfTokens(String oldCluster, ObjectNode result) {
+        String warning = "the restored cluster has a new id, so it refuses all existing tokens; create new ones with"
+                + " parley admin and parley token new, or restore again with --cluster.id " + oldCluster
+                + " to keep them";
+        result.putArray("warnings").add(warning);
+        if (!form.isJson()) {
+            terminal.err().println("warning: " + warning);
+        }
+    }
+
     @Override
     public void run() {
         Optional<String> name = cluster.isEmpty() ? Optional.empty() : Optional.of(cluster);
@@ -132,12 +145,16 @@ final class RestoreCommand extends PrintingCommand {
         }
         try {
             var restored = restored(point, name);
+            ObjectNode result = Endpoint.JSON
+                    .createObjectNode()
+                    .put("data", data.toString())
+                    .put("cluster", restored.cluster())
+                    .put("revision", restored.revision());
+            if (restored.invalidatesTokens()) {
+                warnOfTokens(restored.contents().cluster(), result);
+            }
             print(
-                    Endpoint.JSON
-                            .createObjectNode()
-                            .put("data", data.toString())
-                            .put("cluster", restored.cluster())
-                            .put("revision", restored.revision()),
+                    result,
                     "restored revision "
                             + restored.sourceRevision() + " of cluster "
                             + restored.contents().cluster() + " into " + data + System.lineSeparator() + "cluster "

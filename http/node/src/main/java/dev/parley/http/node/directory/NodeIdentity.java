@@ -16,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +46,7 @@ public final class NodeIdentity {
         if (configured.isPresent() && knownLog().isEmpty() && newLog().isEmpty()) {
             return read("node").equals(configured) ? configured.get() : write("node", configured.get());
         }
-        return agreed("node", configured, "node.id", () -> "n-" + randomHex(random, NAME_BYTES));
+        return agreed("node", configured, "node.id", kept -> "choose another with --data", () -> "n-" + randomHex(random, NAME_BYTES));
     }
 
     /**
@@ -54,15 +56,23 @@ public final class NodeIdentity {
      * @throws StartFailure when it is another one
      */
     public String cluster(Optional<String> configured, String otherwise) {
-        return agreed("cluster", configured, "cluster.id", () -> otherwise);
+        return agreed("cluster", configured, "cluster.id", this::clusterRemedy, () -> otherwise);
+    }
+
+    /** Only a directory that has not been started since its restore is known to be a restored one. */
+    private String clusterRemedy(String kept) {
+        String change = "set cluster.id to " + kept + " or remove it on every node";
+        return UnfoundedLog.in(this).filter(log -> !log.replaces()).isPresent()
+                ? "the directory was restored under another id, so " + change + ", or restore again with --cluster.id"
+                : "if this is the right directory, " + change + ", otherwise choose another with --data";
     }
 
     private String agreed(
-            String fact, Optional<String> configured, String key, java.util.function.Supplier<String> first) {
+            String fact, Optional<String> configured, String key, UnaryOperator<String> remedy, Supplier<String> first) {
         Optional<String> kept = read(fact);
         if (kept.isPresent() && configured.isPresent() && !kept.equals(configured)) {
             throw new StartFailure(key + " must be " + kept.get() + " in the data directory " + directory.getParent()
-                    + ", was " + configured.get() + "; choose another with --data");
+                    + ", was " + configured.get() + "; " + remedy.apply(kept.get()));
         }
         return kept.orElseGet(() -> write(fact, configured.orElseGet(first)));
     }

@@ -41,7 +41,12 @@ public final class OfflineMaintenance {
     // -- restore ----------------------------------------------------------------------------------------------------
 
     /** @param revision the newest one of the state in the directory */
-    public record Restored(String cluster, UUID log, Archive.Contents contents, long revision) {
+    public record Restored(String cluster, UUID log, Archive.Contents contents, long revision, boolean hasTokens) {
+        /** A token's hash includes the cluster's id, so a cluster with another id refuses the tokens of the backup. */
+        public boolean invalidatesTokens() {
+            return hasTokens && !cluster.equals(contents.cluster());
+        }
+
         /** The revision of the old cluster whose state was restored. */
         public long sourceRevision() {
             return revision - RevisionGap.SIZE;
@@ -76,8 +81,8 @@ public final class OfflineMaintenance {
             new UnfoundedLog(log, false).writeTo(identity);
             return switch (Restore.into(
                     archive, directory.tables(), ambient.ids().get(), log, replay)) {
-                case Restore.Result.Restored(var read, Position position) ->
-                    new Restored(name, log, read, position.revision());
+                case Restore.Result.Restored(var read, Position position, boolean hasTokens) ->
+                    new Restored(name, log, read, position.revision(), hasTokens);
                 case Restore.Result.Refused(var damage) ->
                     throw new StartFailure(archive + " changed while it was read: " + damage);
             };
