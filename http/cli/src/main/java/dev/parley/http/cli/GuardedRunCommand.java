@@ -8,9 +8,11 @@ import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.lock.LockAcquisition;
+import dev.parley.http.cli.run.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +70,14 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
         String fence = (limit == null ? "" : "semaphore/") + name + ":"
                 + grant.path("token").asText();
         var released = new CountDownLatch(1);
-        try {
-            exitCode = runProgram(lease, fence, released);
+        String mark = UUID.randomUUID().toString();
+        try (Watchdog watchdog = Watchdog.ofLockHolder(mark)) {
+            lease.renewGrant(fence);
+            Process running = start(fence, mark);
+            watchdog.watch(running);
+            exitCode = awaitProgram(running, lease, fence, released);
+        } catch (IOException missing) {
+            throw new CommandFailure(ExitCode.FAILED, program.getFirst() + " cannot be run: " + missing.getMessage());
         } finally {
             lease.revoke();
             released.countDown();
@@ -77,9 +85,7 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
     }
 
     /** @param released counted down when nothing is left to be done after the program */
-    private int runProgram(LeaseKeeper lease, String fence, CountDownLatch released) {
-        lease.renewGrant(fence);
-        Process running = start(fence);
+    private int awaitProgram(Process running, LeaseKeeper lease, String fence, CountDownLatch released) {
         // A signal to this process ends the program first, and the lock after it.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> endBefore(running, released), "stop"));
         try {
@@ -98,14 +104,12 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
         }
     }
 
-    private Process start(String fence) {
+    /** The program stays in this process group, so that it can use the terminal and receives Ctrl-C. */
+    private Process start(String fence, String mark) throws IOException {
         var builder = new ProcessBuilder(program).inheritIO();
         builder.environment().put("PARLEY_FENCE", fence);
-        try {
-            return builder.start();
-        } catch (IOException missing) {
-            throw new CommandFailure(ExitCode.FAILED, program.getFirst() + " cannot be run: " + missing.getMessage());
-        }
+        builder.environment().put(Watchdog.LOCK_MARK, mark);
+        return builder.start();
     }
 
     private static void endBefore(Process running, CountDownLatch released) {

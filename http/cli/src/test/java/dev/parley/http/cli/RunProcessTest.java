@@ -63,6 +63,20 @@ final class RunProcessTest {
         }
     }
 
+    @Test
+    void theJobOfAKilledLockCommandIsKilledWithItsChildren() {
+        String node = "127.0.0.1:" + server.port();
+        String job = "sleep 600 & a=$!; setsid sleep 600 & echo $$ $a $!; wait";
+        try (var lock = ParleyProcess.start(directory, "lock", "job", "--endpoint", node, "--", "sh", "-c", job)) {
+            List<String> pids = List.of(lock.awaitLine(line -> true).split(" "));
+            assertEquals(3, pids.stream().filter(RunProcessTest::isRunning).count());
+
+            lock.kill();
+
+            ParleyProcess.await("end of " + pids, () -> pids.stream().noneMatch(RunProcessTest::isRunning));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aProcessWithoutTheMarkEndsWithTheMarkedLeaderOfItsGroup(boolean killed) {

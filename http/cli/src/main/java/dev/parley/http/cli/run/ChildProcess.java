@@ -5,7 +5,6 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -19,35 +18,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The program, or one of its commands, in a process group of its own that cannot outlive {@code run}.
- *
- * <p>A watchdog holds the reading end of a pipe from this JVM. The kernel closes the pipe when the JVM dies, even by SIGKILL, and the
- * watchdog then kills the group. The {@link dev.parley.coordination.process.guard.Guard} of a node does the same, but it is a second JVM,
- * which would double the memory that {@code run} needs; the watchdog is a shell.
+ * The program, or one of its commands, in a process group of its own. A {@link Watchdog} keeps the group from outliving {@code run}.
  */
 final class ChildProcess implements AutoCloseable {
-    /**
-     * Reads the id of the group, then one more line that dismisses it. The search for the mark finds processes that left the group, and a
-     * child whose id the JVM had no time to send. The group of each marked process is killed too, since its members may have lost the mark.
-     */
-    private static final String WATCHDOG = """
-            trap '' HUP INT TERM
-            read -r group && read -r dismissed && exit
-            if [ -n "$group" ]; then kill -s KILL -- "-$group" "$group"; else sleep 1; fi
-            for file in $(grep -lzxF "$1" /proc/[0-9]*/environ); do
-              file=${file%/environ}
-              kill -s KILL -- "-${file#/proc/}" "${file#/proc/}"
-            done
-            """;
-
     private static final Duration STOP_POLL = Duration.ofMillis(20);
 
     private final Process process;
-    private final Process watchdog;
+    private final Watchdog watchdog;
     private final ProcessGroup group;
     private final CompletableFuture<Process> exit;
 
-    private ChildProcess(Process process, Process watchdog, String mark) {
+    private ChildProcess(Process process, Watchdog watchdog, String mark) {
         this.process = process;
         this.watchdog = watchdog;
         this.group = new ProcessGroup(process.pid(), mark, Optional.empty());
@@ -78,13 +59,13 @@ final class ChildProcess implements AutoCloseable {
         setEnvironment(builder.environment(), environment);
         builder.environment().put(ProcessGroup.MARK, mark);
 
-        Process watchdog = startWatchdog(mark);
+        Watchdog watchdog = startWatchdog(mark);
         try {
             var child = new ChildProcess(builder.start(), watchdog, mark);
-            child.tellWatchdog(Long.toString(child.process.pid()));
+            watchdog.watch(child.process);
             return child;
         } catch (IOException notStarted) {
-            watchdog.destroyForcibly();
+            watchdog.close();
             throw notStarted;
         }
     }
@@ -100,27 +81,11 @@ final class ChildProcess implements AutoCloseable {
         });
     }
 
-    private static Process startWatchdog(String mark) {
-        var builder = new ProcessBuilder(
-                        "setsid", "sh", "-c", WATCHDOG, "parley-watchdog", ProcessGroup.MARK + "=" + mark)
-                .redirectOutput(Redirect.DISCARD)
-                .redirectError(Redirect.DISCARD);
-        // With the mark of an outer supervisor, the watchdog would be killed together with this JVM.
-        builder.environment().remove(ProcessGroup.MARK);
+    private static Watchdog startWatchdog(String mark) {
         try {
-            return builder.start();
+            return Watchdog.ofProcessGroup(mark);
         } catch (IOException missing) {
             throw new CommandFailure(ExitCode.FAILED, "run needs Linux, with sh and setsid: " + missing.getMessage());
-        }
-    }
-
-    private void tellWatchdog(String line) {
-        try {
-            OutputStream pipe = watchdog.getOutputStream();
-            pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
-            pipe.flush();
-        } catch (IOException killed) {
-            // The child runs on without a watchdog, and close() still ends it.
         }
     }
 
@@ -162,6 +127,6 @@ final class ChildProcess implements AutoCloseable {
         process.destroyForcibly();
         group.kill();
         exit.join();
-        tellWatchdog("dismissed");
+        watchdog.close();
     }
 }
