@@ -22,7 +22,6 @@ import dev.parley.http.node.config.Units;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -255,10 +254,7 @@ final class BenchCommand extends PrintingCommand {
 
     /** As the other commands get in: by the certificates and the token that the environment names. */
     private BenchAccess access() {
-        String file = terminal.environment().getOrDefault(AccessFile.VARIABLE, "");
-        String header = file.isEmpty()
-                ? ""
-                : AccessFile.headers(Path.of(file)).entrySet().stream()
+        String header = AccessFile.headers(terminal.environment()).entrySet().stream()
                         .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
                         .collect(Collectors.joining());
         long secure = targets.stream()

@@ -31,6 +31,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With several nodes a command works while one of them serves, and nothing is written twice. */
 final class NodeRequestTest {
@@ -89,6 +91,39 @@ final class NodeRequestTest {
                 errKind,
                 Map.of(Endpoint.VARIABLE, endpoints));
         return new CommandTree(terminal).run(arguments);
+    }
+
+    @Test
+    void a401ToAWriteIsExplainedAlthoughJavaDiscardsItsBody() throws IOException {
+        HttpServer refusing = server(401, "{}");
+        try {
+            assertEquals(ExitCode.FAILED, run(address(refusing), "members", "promote", "n2"));
+            assertTrue(err.toString().startsWith("parley: 401 The request is not authenticated: "), err.toString());
+            assertTrue(err.toString().contains("Set PARLEY_ACCESS_FILE"), err.toString());
+            assertEquals(List.of("POST 401"), asked);
+        } finally {
+            refusing.stop(0);
+        }
+    }
+
+    @Test
+    void aPlainConnectionThatEndsWithoutAResponseSuggestsTls() throws IOException {
+        HttpServer closing = server(0, "");
+        try {
+            assertEquals(ExitCode.UNAVAILABLE, run(address(closing), "kv", "get", "k"));
+            String hint = "(if the node requires TLS, use https://" + address(closing) + ")";
+            assertTrue(err.toString().contains(hint), err.toString());
+        } finally {
+            closing.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PARLEY_CA_FILE", "PARLEY_CERTIFICATE_FILE", "PARLEY_ACCESS_FILE"})
+    void aMissingFileIsReportedWithItsVariable(String variable) {
+        var environment = Map.of(Endpoint.VARIABLE, address(right), variable, "tls//missing");
+        new CommandRun(environment, "kv get k", new byte[0])
+                .assertFails(ExitCode.FAILED, "there is no tls/missing (named by " + variable + ")");
     }
 
     @Test

@@ -53,6 +53,16 @@ public final class AccessFile {
         }
     }
 
+    /** The header in the file that {@link #VARIABLE} names; none if the variable is not set. */
+    public static Map<String, String> headers(Map<String, String> environment) {
+        String file = environment.getOrDefault(VARIABLE, "");
+        try {
+            return file.isEmpty() ? Map.of() : headers(Path.of(file));
+        } catch (CommandFailure unusable) {
+            throw unusable.fromVariable(VARIABLE);
+        }
+    }
+
     /** The header in the file. */
     public static Map<String, String> headers(Path file) {
         String line = firstLine(file);

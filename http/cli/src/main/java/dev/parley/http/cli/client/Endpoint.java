@@ -10,11 +10,13 @@ import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.console.OutputLost;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.message.ProblemType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -25,12 +27,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
 
 /** Options of every command that talks to a running node, and the one way it is asked. */
 public final class Endpoint implements SharedJson {
     public static final String VARIABLE = "PARLEY_ENDPOINT";
+
+    private static final String CA_FILE = "PARLEY_CA_FILE";
+    private static final String CERTIFICATE_FILE = "PARLEY_CERTIFICATE_FILE";
+    private static final String KEY_FILE = "PARLEY_CERTIFICATE_KEY_FILE";
+    private static final String PASSWORD_FILE = "PARLEY_CERTIFICATE_PASSWORD_FILE";
 
     @Option(
             names = "--endpoint",
@@ -77,12 +85,12 @@ public final class Endpoint implements SharedJson {
     private static void trust(
             Map<String, String> environment, List<Path> usualAuthorities, Optional<CredentialFiles> usualCertificate) {
         List<Path> authorities =
-                file(environment, "PARLEY_CA_FILE").map(List::of).orElse(usualAuthorities);
-        Optional<CredentialFiles> certificate = file(environment, "PARLEY_CERTIFICATE_FILE")
+                file(environment, CA_FILE).map(List::of).orElse(usualAuthorities);
+        Optional<CredentialFiles> certificate = file(environment, CERTIFICATE_FILE)
                 .map(file -> new CredentialFiles(
                         file,
-                        file(environment, "PARLEY_CERTIFICATE_KEY_FILE").orElse(file),
-                        file(environment, "PARLEY_CERTIFICATE_PASSWORD_FILE")))
+                        file(environment, KEY_FILE).orElse(file),
+                        file(environment, PASSWORD_FILE)))
                 .or(() -> usualCertificate);
         if (authorities.isEmpty() && certificate.isEmpty()) {
             return;
@@ -90,10 +98,23 @@ public final class Endpoint implements SharedJson {
         try {
             SSLContext.setDefault(ClientTls.context(authorities, certificate, Instant.now()));
         } catch (IOException unreadable) {
-            throw FileFailure.of(unreadable);
+            throw withVariable(unreadable, environment);
         } catch (GeneralSecurityException damaged) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(damaged.getMessage()));
         }
+    }
+
+    /** The command line does not show these files, so the message names the variable that does. */
+    private static CommandFailure withVariable(IOException unreadable, Map<String, String> environment) {
+        CommandFailure failure = FileFailure.of(unreadable);
+        Optional<Path> failed = unreadable instanceof FileSystemException named
+                ? Optional.ofNullable(named.getFile()).map(Path::of)
+                : Optional.empty();
+        return Stream.of(CA_FILE, CERTIFICATE_FILE, KEY_FILE, PASSWORD_FILE)
+                .filter(variable -> failed.isPresent() && failed.equals(file(environment, variable)))
+                .findFirst()
+                .map(failure::fromVariable)
+                .orElse(failure);
     }
 
     /** Whom this process trusts, see {@link #trust}. */
@@ -152,11 +173,7 @@ public final class Endpoint implements SharedJson {
 
     /** Adds the token of the access file, unless the request has its own. */
     public static Map<String, String> withProof(Terminal terminal, Map<String, String> headers) {
-        String file = terminal.environment().getOrDefault(AccessFile.VARIABLE, "");
-        if (file.isEmpty()) {
-            return headers;
-        }
-        Map<String, String> all = new HashMap<>(AccessFile.headers(Path.of(file)));
+        Map<String, String> all = new HashMap<>(AccessFile.headers(terminal.environment()));
         all.putAll(headers);
         return all;
     }
@@ -227,7 +244,8 @@ public final class Endpoint implements SharedJson {
     public static CommandFailure refused(NodeRequest.Refusal refusal) {
         int status = refusal.status();
         int exitCode = status == 503 || status == 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
-        if (!(readJson(refusal.body()) instanceof ObjectNode problem)) {
+        JsonNode body = status == 401 && refusal.body().length == 0 ? unauthenticated() : readJson(refusal.body());
+        if (!(body instanceof ObjectNode problem)) {
             return new CommandFailure(exitCode, "HTTP " + status);
         }
         String title = problem.path("title").asText("HTTP " + status);
@@ -235,6 +253,20 @@ public final class Endpoint implements SharedJson {
         String outcome = problem.has("outcome") ? " (" + problem.get("outcome").asText() + ")" : "";
         return new CommandFailure(
                 exitCode, status + " " + title + (detail.isEmpty() ? "" : ": " + detail) + outcome, problem);
+    }
+
+    /** Stands in for the body of a 401, which {@link java.net.HttpURLConnection} discards if the request had a body. */
+    private static ObjectNode unauthenticated() {
+        ProblemType type = ProblemType.UNAUTHENTICATED;
+        return JSON.createObjectNode()
+                .put("type", ProblemType.URN + type.typeName())
+                .put("title", type.title())
+                .put("status", type.status())
+                .put(
+                        "detail",
+                        "The token is missing, has expired, was revoked, or belongs to another cluster. Set "
+                                + AccessFile.VARIABLE + " to a file with a valid token.")
+                .put("outcome", "not-applied");
     }
 
     public static boolean isJson(byte[] text) {

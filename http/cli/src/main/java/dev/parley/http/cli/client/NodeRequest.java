@@ -126,8 +126,8 @@ public record NodeRequest(
             Function<String, WaitNotice> notices,
             Reader<T> reader,
             Refused refused) {
+        int status = -1;
         try {
-            int status;
             String response = node + " to respond to " + method + " " + path.split("\\?", 2)[0];
             try (var notice = isLongPoll() ? WaitNotice.none() : notices.apply(response)) {
                 if (hasBody()) {
@@ -136,7 +136,7 @@ public record NodeRequest(
                 status = connection.getResponseCode();
             }
             if (status < 0) {
-                throw new CommandFailure(ExitCode.UNAVAILABLE, "what answers at " + node + " does not speak HTTP");
+                throw new CommandFailure(ExitCode.UNAVAILABLE, "what answers at " + node + " does not speak HTTP" + tlsHint(node));
             }
             if (status >= 400) {
                 throw refused.because(new Refusal(status, bytes(connection.getErrorStream())));
@@ -145,12 +145,17 @@ public record NodeRequest(
         } catch (IOException broken) {
             String what = broken instanceof SocketTimeoutException
                     ? node + " did not answer within " + answersWithin.toSeconds() + " s"
-                    : "the connection to " + node + " ended before the answer did";
+                    : "the connection to " + node + " ended before the answer did" + (status < 0 ? tlsHint(node) : "");
             String outcome = isRead() ? "" : "; whether the command took effect is unknown";
             throw new CommandFailure(ExitCode.UNAVAILABLE, what + outcome);
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** A node that requires TLS closes a plain connection without a response. */
+    private static String tlsHint(NodeUrl node) {
+        return node.isTls() ? "" : " (if the node requires TLS, use https://" + node.uri().getRawAuthority() + ")";
     }
 
     /** The node holds such a request on purpose, and only the command knows what it is waiting for. */

@@ -37,6 +37,11 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(exitCode, message, problem);
     }
 
+    /** The same failure, for a file that the user has named in an environment variable. */
+    public CommandFailure fromVariable(String variable) {
+        return new CommandFailure(exitCode, getMessage() + " (named by " + variable + ")");
+    }
+
     /** What a command with {@code --json} prints. */
     public ObjectNode problem() {
         return problem;
