@@ -12,8 +12,16 @@ public sealed interface Need {
     /** For every name of the range. */
     record Of(Verb verb, AccessKind kind, KeyRange range) implements Need {}
 
-    /** For any name at all: what is done concerns none yet, or only what the user may see is shown. */
-    record Somewhere(Verb verb, AccessKind kind) implements Need {}
+    /**
+     * For any name at all: what is done concerns none yet, or only what the user may see is shown.
+     *
+     * @param suggested the names that a refusal reports as missing
+     */
+    record Somewhere(Verb verb, AccessKind kind, KeyRange suggested) implements Need {
+        public Somewhere(Verb verb, AccessKind kind) {
+            this(verb, kind, KeyRange.ALL);
+        }
+    }
 
     static Need of(Verb verb, AccessKind kind, KeyRange range) {
         return new Of(verb, kind, range);

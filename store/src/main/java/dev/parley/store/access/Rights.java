@@ -38,7 +38,7 @@ public final class Rights {
             case Need.Somewhere somewhere ->
                 permissions.stream().anyMatch(own -> isOf(own, need))
                         ? Optional.empty()
-                        : Optional.of(new Permission(need.verb(), need.kind(), KeyRange.ALL));
+                        : Optional.of(new Permission(need.verb(), need.kind(), somewhere.suggested()));
             case Need.Of of -> uncovered(of, of.range()).map(range -> new Permission(of.verb(), of.kind(), range));
         };
     }

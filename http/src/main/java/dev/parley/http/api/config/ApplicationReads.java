@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,9 @@ import java.util.stream.Stream;
  */
 public final class ApplicationReads {
     /** The permissions for layers depend on which layers have entries, so they are checked during the read. */
-    public static final RouteRights RIGHTS = RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
+    public static final RouteRights RIGHTS = RouteRights.of((request, applications) -> List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG, baseLayer(applications))));
+
+    private static final Pattern SEPARATOR = Pattern.compile(",|%2[Cc]");
 
     private final DigestReads reads;
     private final SealingKeys keys;
@@ -132,6 +135,16 @@ public final class ApplicationReads {
             }
         });
         return new ConfigLayer(layer.prefix(), opened);
+    }
+
+    /**
+     * What a refusal suggests to a user without any permission for the configuration. Every profile includes the base layer.
+     *
+     * @param applications still percent-encoded; Spring's clients may name several, and the list of applications names none
+     */
+    private static KeyRange baseLayer(String applications) {
+        String first = SEPARATOR.split(applications, 2)[0];
+        return LayerNames.isApplication(first) ? range(LayerNames.prefix(first, LayerNames.BASE)) : KeyRange.ALL;
     }
 
     private static KeyRange range(String prefix) {

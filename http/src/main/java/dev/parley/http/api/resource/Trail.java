@@ -210,7 +210,7 @@ public final class Trail {
         for (Need need : needs) {
             switch (need) {
                 case Need.Of(var verb, var kind, var range) -> named.add(new Permission(verb, kind, range).toString());
-                case Need.Somewhere(var verb, var kind) -> others.add(verb.text() + " " + kind.text());
+                case Need.Somewhere(var verb, var kind, var suggested) -> others.add(verb.text() + " " + kind.text());
             }
         }
         return named.isEmpty() ? others : named;

@@ -39,6 +39,18 @@ class SecretsTest {
     }
 
     @Test
+    void aUserWithoutConfigPermissionsIsPointedToTheLayerOfTheApplication() {
+        try (var enforced = new EnforcedServer()) {
+            String user = enforced.user("keys", "read key orders/*");
+            for (String request : List.of(OPEN_PROD, "GET /spring/orders/prod", "GET /spring/orders,shop/prod/main")) {
+                HttpReply refused = enforced.send(request, user);
+                assertRefused(403, refused);
+                assertEquals("read config orders/_base/*", refused.json().path("missing").asText(), request);
+            }
+        }
+    }
+
+    @Test
     void aForbiddenLayerIsRefusedUnlessItIsEmpty() {
         try (var enforced = new EnforcedServer()) {
             enforced.done("PUT /v1/config/orders/prod/pool 1");
