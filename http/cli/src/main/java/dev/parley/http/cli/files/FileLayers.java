@@ -1,6 +1,7 @@
 package dev.parley.http.cli.files;
 
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.files.format.Diagnostics;
 import dev.parley.http.node.config.ConfigException;
 import java.util.Comparator;
@@ -39,6 +40,7 @@ public final class FileLayers {
         Map<String, FileLayer> layers = new TreeMap<>();
         assigned.forEach(each -> add(each, layers, new Diagnostics(each.file().name(), warnings)));
         layers.values().forEach(layer -> layer.dropDuplicateNames(warnings));
+        layers.values().forEach(layer -> warnOfSharedName(layer, warnings));
         return List.copyOf(layers.values());
     }
 
@@ -60,7 +62,20 @@ public final class FileLayers {
             diagnostics.warn(
                     "its keys repeat the prefix " + prefix + "; export with --relative, or apply it with --to /");
         }
+        warnOfSharedName(layer, warnings);
         return layer;
+    }
+
+    /** Every Spring Boot service has an application.yml of its own, but here that file name means the layer of all applications. */
+    private static void warnOfSharedName(FileLayer layer, Consumer<String> warnings) {
+        if (!LayerNames.isLayer(layer.prefix()) || !LayerNames.applicationOf(layer.prefix()).equals(LayerNames.SHARED)) {
+            return;
+        }
+        layer.values().values().stream()
+                .filter(value -> PropertyNames.of(value.path()).equals("spring.application.name"))
+                .forEach(value -> warnings.accept(value.file().name() + " sets spring.application.name in "
+                        + layer.prefix() + ", which all applications share; if the file belongs to one service, name it"
+                        + " after that service"));
     }
 
     private static Assigned assign(ConfigFile file, List<String> profiles) {

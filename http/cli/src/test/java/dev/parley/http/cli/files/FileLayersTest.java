@@ -28,6 +28,21 @@ final class FileLayersTest {
     }
 
     @Test
+    void aSharedLayerThatNamesAnApplicationGetsAWarning() {
+        String named = "spring: {application.name: orders}";
+        layers(file("orders.yml", named), file("application.yml", "log: info"));
+        assertEquals(List.of(), warnings);
+
+        layers(file("application.yml", named));
+        FileLayers.below("application/prod/", file("own.yml", named), warnings::add);
+        assertEquals(
+                List.of(
+                        "application.yml sets spring.application.name in application/_base/",
+                        "own.yml sets spring.application.name in application/prod/"),
+                warnings.stream().map(warning -> warning.substring(0, warning.indexOf(','))).toList());
+    }
+
+    @Test
     void onlyAListedSuffixIsAProfile() {
         assertEquals(
                 "customers-service/_base/{} orders-dev/_base/{} orders/eu-prod/{} orders/prod/{}",
