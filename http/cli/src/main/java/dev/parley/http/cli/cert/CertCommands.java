@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,7 +36,8 @@ public final class CertCommands {
             name = "create",
             description =
                     "Writes a folder for each node, with node.yaml, the cluster's secret and certificates for a year."
-                            + " In a folder that an earlier call wrote, it renews the certificates and keeps everything else.")
+                            + " In a folder that an earlier call wrote, it renews the certificates and keeps everything else."
+ + " A node that is new to the folder is configured for the cluster of the nodes in it.")
     static final class Create implements Runnable {
         @Spec
         CommandSpec spec = CommandSpec.create();
@@ -65,9 +67,28 @@ public final class CertCommands {
             if (places.stream().map(NodePlace::name).distinct().count() != places.size()) {
                 throw wrong("nodes must have different names, was " + String.join(" ", nodes));
             }
-            new ClusterFolder(out, cluster, new CertificateMaker(cluster, Instant.now())).write(places);
+            var folder = new ClusterFolder(out, new CertificateMaker(cluster, Instant.now()));
+            folder.write(plan(folder, places), places);
             places.forEach(
                     place -> spec.commandLine().getOut().println(out.resolve(place.name()) + " is for " + place.url()));
+        }
+
+        /** A node that is added to a folder belongs to the cluster in it. Otherwise, it would found a cluster of its own. */
+        private ClusterPlan plan(ClusterFolder folder, List<NodePlace> places) {
+            if (folder.isExtendedBy(places)) {
+                boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--cluster");
+                Optional<ClusterPlan> existing = folder.clusters(cluster).stream()
+                        .filter(plan -> !isNamed || plan.id().equals(cluster))
+                        .findFirst();
+                if (existing.isPresent()) {
+                    return existing.get();
+                }
+                spec.commandLine()
+                        .getErr()
+                        .println("warning: " + out + " has no node.yaml of the cluster " + cluster
+                                + ", so the new configuration describes a new cluster of the nodes that you have listed");
+            }
+            return ClusterPlan.of(cluster, places);
         }
 
         private NodePlace place(String text) {

@@ -4,7 +4,6 @@ import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.coordination.tls.Credentials;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.http.node.config.TextFile;
-import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.directory.NodeIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,38 +13,64 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The folder in which an operator keeps the authorities of a cluster, with one folder for each node to take to its machine. Only this
  * user can read it. What is there already is kept, except for certificates of nodes and clients.
  */
 final class ClusterFolder {
+    private static final String CONFIGURATION = "node.yaml";
+
     private final Path root;
-    private final String cluster;
     private final CertificateMaker maker;
 
-    ClusterFolder(Path root, String cluster, CertificateMaker maker) {
+    ClusterFolder(Path root, CertificateMaker maker) {
         this.root = root;
-        this.cluster = cluster;
         this.maker = maker;
     }
 
+    /**
+     * The clusters that the nodes in this folder are configured for, those with known peers first.
+     *
+     * @param defaultId for a configuration that names no cluster
+     * @throws CertFailure when the folder cannot be read
+     */
+    List<ClusterPlan> clusters(String defaultId) {
+        if (!Files.isDirectory(root)) {
+            return List.of();
+        }
+        try (Stream<Path> homes = Files.list(root)) {
+            return homes.sorted()
+                    .map(home -> home.resolve(CONFIGURATION))
+                    .filter(Files::isRegularFile)
+                    .flatMap(file -> ClusterPlan.read(file, defaultId).stream())
+                    .sorted(Comparator.comparing(cluster -> cluster.peers().isEmpty()))
+                    .toList();
+        } catch (IOException | UncheckedIOException failure) {
+            throw unwritable(failure);
+        }
+    }
+
+    /** Whether an earlier call has written this folder, and one of the nodes has no configuration in it. */
+    boolean isExtendedBy(List<NodePlace> nodes) {
+        return Files.exists(root.resolve("secret"))
+                && nodes.stream().anyMatch(node -> !Files.exists(root.resolve(node.name()).resolve(CONFIGURATION)));
+    }
+
     /** @throws CertFailure when the folder cannot be read or written */
-    void write(List<NodePlace> nodes) {
+    void write(ClusterPlan cluster, List<NodePlace> nodes) {
         try {
             Authorities authorities = authorities();
             String secret = kept(root.resolve("secret"), () -> NodeIdentity.newSecret(new SecureRandom()) + "\n");
-            for (int i = 0; i < nodes.size(); i++) {
-                NodePlace node = nodes.get(i);
-                int number = i;
+            for (NodePlace node : nodes) {
                 Path home = directory(root.resolve(node.name()));
                 writeCertificates(home.resolve("tls"), node.name(), node.host(), authorities);
                 kept(home.resolve("secret"), () -> secret);
-                kept(home.resolve("node.yaml"), () -> configuration(nodes, number));
+                kept(home.resolve(CONFIGURATION), () -> cluster.configuration(node));
             }
         } catch (IOException | UncheckedIOException failure) {
             throw unwritable(failure);
@@ -120,44 +145,5 @@ final class ClusterFolder {
     private static Path directory(Path path) throws IOException {
         var onlyUs = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
         return Files.isDirectory(path) ? path : Files.createDirectories(path, onlyUs);
-    }
-
-    /** The first one, three or five nodes have a ZooKeeper server. Paths are relative to the folder in which the node starts. */
-    private String configuration(List<NodePlace> nodes, int number) {
-        int servers = nodes.size() >= 5 ? 5 : nodes.size() >= 3 ? 3 : 1;
-        NodePlace self = nodes.get(number);
-        List<ZooKeeperPeer> peers = IntStream.range(0, servers)
-                .mapToObj(server -> nodes.get(server).peer(server + 1))
-                .toList();
-        return """
-                node:
-                  id: "%s"
-                cluster:
-                  id: "%s"
-                  secret-file: secret
-                data:
-                  directory: data
-                http:
-                  address: "%s"
-                  port: %d
-                tls:
-                  directory: tls
-                  mode: require
-                zookeeper:
-                """.formatted(self.name(), cluster, self.host(), self.port())
-                + (number < servers ? embedded(peers, number + 1) : external(peers));
-    }
-
-    private static String embedded(List<ZooKeeperPeer> peers, int serverId) {
-        String list = peers.stream().map(peer -> "      - \"" + peer + "\"\n").collect(Collectors.joining());
-        return "  embedded:\n    server-id: " + serverId + "\n    peers:\n" + list;
-    }
-
-    private static String external(List<ZooKeeperPeer> peers) {
-        return "  connect: \""
-                + peers.stream()
-                        .map(peer -> peer.host() + ":" + peer.clientPort())
-                        .collect(Collectors.joining(","))
-                + "\"\n";
     }
 }

@@ -56,7 +56,7 @@ public final class SecureNodes {
     public static SecureNodes in(Path data) {
         Path folder = data.resolve("pki");
         Path certificates =
-                new ClusterFolder(folder, CLUSTER, new CertificateMaker(CLUSTER, Instant.now())).writeShared();
+                new ClusterFolder(folder, new CertificateMaker(CLUSTER, Instant.now())).writeShared();
         return new SecureNodes(certificates, folder.resolve("ca.pem"), data.resolve("admin.access"));
     }
 

@@ -14,6 +14,8 @@ import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -38,6 +40,38 @@ final class CertificatesTest {
                 .toList();
         assertEquals(0, Main.commandLine().execute(words.toArray(String[]::new)));
         return out;
+    }
+
+    @Test
+    void nodesThatAreAddedToAFolderBelongToItsCluster() throws IOException {
+        Path out = create("pki", "n1=10.0.0.1", "n2=10.0.0.2", "n3=10.0.0.3");
+        Path second = out.resolve("n2/node.yaml");
+        String voter = Files.readString(second);
+        Files.delete(second);
+
+        assertEquals(0, Main.commandLine().execute("cert", "create", "--out", out.toString(), "n4=10.0.0.4"));
+        create("pki", "n1=10.0.0.1", "n2=10.0.0.2", "n3=10.0.0.3", "n4=10.0.0.4", "n5=10.0.0.5");
+
+        assertEquals(voter, Files.readString(second));
+        for (String node : List.of("n4", "n5")) {
+            String yaml = Files.readString(out.resolve(node).resolve("node.yaml"));
+            assertTrue(yaml.contains("cluster:\n  id: \"orders\""), yaml);
+            assertTrue(yaml.endsWith("zookeeper:\n  connect: \"10.0.0.1:17070,10.0.0.2:17070,10.0.0.3:17070\"\n"), yaml);
+        }
+    }
+
+    @Test
+    void aSecondClusterInAFolderGetsAWarning() throws IOException {
+        Path out = create("pki", "n1=10.0.0.1");
+        var errors = new StringWriter();
+
+        int exitCode = Main.commandLine()
+                .setErr(new PrintWriter(errors, true))
+                .execute("cert", "create", "--out", out.toString(), "--cluster", "shop", "s1=10.0.1.1");
+
+        assertEquals(0, exitCode);
+        assertTrue(errors.toString().contains("describes a new cluster"), errors::toString);
+        assertTrue(Files.readString(out.resolve("s1/node.yaml")).contains("server-id: 1"));
     }
 
     @Test

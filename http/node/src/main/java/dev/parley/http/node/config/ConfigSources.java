@@ -141,6 +141,11 @@ public final class ConfigSources {
         return given.containsKey(setting);
     }
 
+    /** The values that were given, without the default. */
+    public List<String> givenValues(Setting setting) {
+        return isGiven(setting) ? given.get(setting).values() : List.of();
+    }
+
     /** What was given or the default; empty when there is neither. */
     Optional<String> text(Setting setting) {
         if (isGiven(setting)) {
