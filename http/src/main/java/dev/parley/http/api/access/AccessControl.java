@@ -171,10 +171,10 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         }
         if (proof.isEmpty() && !isOpen && enforces()) {
             String detail = shown
-                    ? "The token is not one of this cluster, or has ended."
+                    ? "The token has expired, was revoked, or does not belong to this cluster."
                     : request.certificate().isPresent()
                             ? "The client certificate has expired, or its common name is not a user."
-                            : "This takes a token; send it as Authorization: Bearer.";
+                            : "The request needs a token in the header Authorization: Bearer <token>.";
             throw Problem.of(ProblemType.UNAUTHENTICATED, "Authorization", detail)
                     .withHeader("WWW-Authenticate", "Bearer");
         }
@@ -233,7 +233,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         if (enforces() && !rights.areCurrent()) {
             throw Problem.of(
                     ProblemType.NOT_READY,
-                    "This node has not heard since it started, or for an hour, whether rights have changed.");
+                    "This node cannot check permissions, because it is still starting or has been cut off for an hour.");
         }
     }
 

@@ -37,7 +37,7 @@ public final class AccessAnswers {
 
     /** @param missing the permission that would help, as people write it */
     public static Problem denied(String missing) {
-        return Problem.of(ProblemType.FORBIDDEN, "This takes the right to " + missing + ".")
+        return Problem.of(ProblemType.FORBIDDEN, "The request needs the permission " + missing + ".")
                 .with(json -> json.name("missing").text(missing));
     }
 

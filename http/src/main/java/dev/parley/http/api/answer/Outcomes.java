@@ -184,7 +184,7 @@ public final class Outcomes {
                 Problem.of(
                         ProblemType.LEASE_NOT_FOUND,
                         asked.command() instanceof LockCommand ? "/lease" : "lease",
-                        "There is no lease " + lease + " (any more).");
+                        "Lease " + lease + " does not exist. It may have expired or been revoked.");
             case Outcome.LeaseUnknown(long lease) -> noSuchLease(Long.toString(lease));
             case Outcome.Fenced fenced ->
                 Problem.of(
@@ -221,24 +221,24 @@ public final class Outcomes {
             case Outcome.AnswerTooLarge(long max) ->
                 rule(
                         Problem.of(
-                                ProblemType.ANSWER_TOO_LARGE, "The answer would measure more than " + max + " bytes."),
+                                ProblemType.ANSWER_TOO_LARGE, "The response would be larger than " + max + " bytes."),
                         "/success",
                         "answers with at most " + max + " bytes");
             case Outcome.LimitReached(String limit, long max) ->
-                Problem.of(ProblemType.LIMIT_REACHED, "There are " + max + " " + limit + " already.")
+                Problem.of(ProblemType.LIMIT_REACHED, "The limit of " + max + " " + limit + " has been reached.")
                         .with(json -> json.name("limit").text(limit));
             case Outcome.PathConflict(Key path, Key other)
             when !asked.readable().test(other) ->
-                Problem.of(ProblemType.PATH_CONFLICT, path + " cannot be beside a path that you may not read.");
+                Problem.of(ProblemType.PATH_CONFLICT, path + " conflicts with a path that you may not read.");
             case Outcome.PathConflict(Key path, Key other) ->
-                Problem.of(ProblemType.PATH_CONFLICT, path + " cannot be beside " + other + ".")
+                Problem.of(ProblemType.PATH_CONFLICT, path + " conflicts with " + other + ".")
                         .with(json -> json.name("path").text(other.toString()));
             case Outcome.QuorumImpossible(int required, int voters) ->
                 rule(
                         Problem.of(
                                 ProblemType.QUORUM_TOO_LARGE,
                                 "quorum",
-                                required + " votes were asked for, there are " + voters + " voters."),
+                                "The quorum of " + required + " exceeds the number of voters, which is " + voters + "."),
                         "quorum",
                         "is at most the number of members");
             case Outcome.SchemaUnknown(Key prefix) ->
@@ -254,7 +254,7 @@ public final class Outcomes {
             case Outcome.RolloutUnknown(long rollout) ->
                 Problem.of(
                         ProblemType.NO_SUCH_ROLLOUT,
-                        "There is no roll-out " + rollout + ", or it is not remembered any more.");
+                        "Roll-out " + rollout + " does not exist, or its record is no longer kept.");
             case Outcome.ProcessRefused process -> ProcessAnswers.problem(process);
             case Outcome.HookUnknown(String id) -> Problem.of(ProblemType.NO_SUCH_HOOK, "There is no hook " + id + ".");
             case Outcome.QuotaUnknown(var prefix) -> QuotaAnswers.unknown(prefix);
@@ -266,14 +266,14 @@ public final class Outcomes {
             case Outcome.MemberUnknown(String node) ->
                 Problem.of(ProblemType.NO_SUCH_MEMBER, "No member " + node + " is registered.");
             case Outcome.StampTooFar(long stamp, long stampMax) ->
-                Problem.of(ProblemType.STAMP_TOO_FAR, "/stamp", "stamp must be at most " + stampMax + " by now.")
+                Problem.of(ProblemType.STAMP_TOO_FAR, "/stamp", "stamp must currently be at most " + stampMax + ".")
                         .with(json -> {
                             json.name("errors").array().object();
                             json.name("field").text("/stamp").name("rule").text("at most " + stampMax);
                             json.end().endArray();
                         });
             case Outcome.LedgerMoved(String ledger, long count) ->
-                Problem.of(ProblemType.SUPERSEDED, ledger + " has " + count + " entries by now.");
+                Problem.of(ProblemType.SUPERSEDED, ledger + " now has " + count + " entries.");
             case Outcome.Superseded(String why) -> Problem.of(ProblemType.SUPERSEDED, why + ".");
         };
     }
@@ -315,7 +315,7 @@ public final class Outcomes {
     }
 
     private static String found(long actual) {
-        return actual == 0 ? "It does not exist." : "It is at revision " + actual + ".";
+        return actual == 0 ? "The resource does not exist." : "The resource is at revision " + actual + ".";
     }
 
     private static Optional<String> failedHeader(Command command) {
@@ -334,14 +334,14 @@ public final class Outcomes {
     }
 
     public static Problem noSuchLease(String lease) {
-        return Problem.of(ProblemType.NO_SUCH_LEASE, "There is no lease " + lease + " (any more).");
+        return Problem.of(ProblemType.NO_SUCH_LEASE, "Lease " + lease + " does not exist. It may have expired or been revoked.");
     }
 
     /** The problem of a request that this node did not accept. Nothing was changed. */
     public static Problem refusal(Refusal why) {
         return switch (why) {
             case NOT_READY -> Problem.of(ProblemType.NOT_READY, "The node is not ready; /readyz says what is missing.");
-            case NO_QUORUM -> Problem.of(ProblemType.NO_QUORUM, "ZooKeeper does not answer or has no quorum.");
+            case NO_QUORUM -> Problem.of(ProblemType.NO_QUORUM, "ZooKeeper is unreachable or has no quorum.");
             case QUEUE_FULL ->
                 Problem.of(
                         ProblemType.QUEUE_FULL,
@@ -349,33 +349,33 @@ public final class Outcomes {
             case LOG_FULL ->
                 Problem.of(
                         ProblemType.LOG_FULL,
-                        "The log is as large as the setting log.bytes-max allows; /v1/status says who holds it back.");
+                        "The log has reached log.bytes-max; trim_held_by in /v1/status lists the nodes that lag behind.");
             case DISK_FULL ->
                 Problem.of(
                         ProblemType.DISK_FULL,
-                        "The disk of this node is nearly full; it takes nothing that needs room.");
+                        "This node's disk is nearly full, so the node refuses writes that need more space.");
             case ENSEMBLE_QUOTA ->
                 Problem.of(
                         ProblemType.ZOOKEEPER_QUOTA,
                         "ZooKeeper's hard quota for this cluster is used up. Trimming the log frees some of it; if this"
                                 + " lasts, have the quota raised.");
             case TOO_LARGE ->
-                Problem.of(ProblemType.BODY_TOO_LARGE, "The command is larger than one log entry may be.");
+                Problem.of(ProblemType.BODY_TOO_LARGE, "The command exceeds the maximum size of a log entry.");
             case UPGRADE_UNFINISHED ->
                 Problem.of(
                         ProblemType.NOT_READY,
                         "All members must be upgraded first; format_level in /v1/members shows which are not.");
-            case NO_RIGHT -> Problem.of(ProblemType.FORBIDDEN, "A right was withdrawn while the request waited.");
+            case NO_RIGHT -> Problem.of(ProblemType.FORBIDDEN, "A permission was revoked while the request was waiting.");
             case ENFORCEMENT_BEGAN ->
-                Problem.of(ProblemType.NOT_READY, "Rights were turned on while the request waited; send it again.");
-            case TIMED_OUT -> Problem.of(ProblemType.TIMED_OUT, "The time given ran out first.");
-            case STOPPING -> Problem.of(ProblemType.STOPPING, "The node is stopping; ask another one.");
-            case BROKEN -> Problem.of(ProblemType.BROKEN, "The node found an invariant broken; see /v1/status.");
+                Problem.of(ProblemType.NOT_READY, "Access control was turned on while the request was waiting; send the request again.");
+            case TIMED_OUT -> Problem.of(ProblemType.TIMED_OUT, "The request's timeout expired before the node could process it.");
+            case STOPPING -> Problem.of(ProblemType.STOPPING, "The node is shutting down; send the request to another node.");
+            case BROKEN -> Problem.of(ProblemType.BROKEN, "The node has detected an internal inconsistency; see /v1/status.");
         };
     }
 
     public static Problem unknown() {
-        return unknown("It may have happened, or may still. Only a retry with the same Idempotency-Key is safe.");
+        return unknown("The write may have been applied, or may be applied later. Retry it only with the same Idempotency-Key.");
     }
 
     public static Problem unknown(String detail) {

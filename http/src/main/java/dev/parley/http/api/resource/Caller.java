@@ -195,7 +195,7 @@ public final class Caller {
 
     private Problem refusal(Permission missing) {
         return user.isEmpty()
-                ? Problem.of(ProblemType.UNAUTHENTICATED, "This takes a token; send it as Authorization: Bearer.")
+                ? Problem.of(ProblemType.UNAUTHENTICATED, "The request needs a token in the header Authorization: Bearer <token>.")
                         .withHeader("WWW-Authenticate", "Bearer")
                 : AccessAnswers.denied(missing.toString());
     }
