@@ -56,7 +56,8 @@ public final class Restore {
         };
     }
 
-    private static Result write(ArchiveFile archive, Contents contents, Path tables, UUID store, UUID log, Consumer<Path> replay) {
+    private static Result write(
+            ArchiveFile archive, Contents contents, Path tables, UUID store, UUID log, Consumer<Path> replay) {
         Path aside = tables.resolveSibling(tables.getFileName() + ".restoring");
         try {
             Files.createDirectory(aside);
@@ -67,7 +68,8 @@ public final class Restore {
                 replay.accept(aside);
                 var hasTokens = new AtomicBoolean();
                 Position position = TableMigration.toCluster(aside, store, log, state -> {
-                    hasTokens.set(!Access.all(state, Access.Family.TOKEN, ClusterState.revision(state)).isEmpty());
+                    hasTokens.set(!Access.all(state, Access.Family.TOKEN, ClusterState.revision(state))
+                            .isEmpty());
                     return RestoreCleanup.begin(state);
                 });
                 Files.move(aside, tables, StandardCopyOption.ATOMIC_MOVE);

@@ -255,8 +255,8 @@ final class BenchCommand extends PrintingCommand {
     /** As the other commands get in: by the certificates and the token that the environment names. */
     private BenchAccess access() {
         String header = AccessFile.headers(terminal.environment()).entrySet().stream()
-                        .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
-                        .collect(Collectors.joining());
+                .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
+                .collect(Collectors.joining());
         long secure = targets.stream()
                 .filter(url -> url.regionMatches(true, 0, "https:", 0, 6))
                 .count();

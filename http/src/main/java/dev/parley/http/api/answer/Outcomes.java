@@ -238,7 +238,8 @@ public final class Outcomes {
                         Problem.of(
                                 ProblemType.QUORUM_TOO_LARGE,
                                 "quorum",
-                                "The quorum of " + required + " exceeds the number of voters, which is " + voters + "."),
+                                "The quorum of " + required + " exceeds the number of voters, which is " + voters
+                                        + "."),
                         "quorum",
                         "is at most the number of members");
             case Outcome.SchemaUnknown(Key prefix) ->
@@ -334,7 +335,8 @@ public final class Outcomes {
     }
 
     public static Problem noSuchLease(String lease) {
-        return Problem.of(ProblemType.NO_SUCH_LEASE, "Lease " + lease + " does not exist. It may have expired or been revoked.");
+        return Problem.of(
+                ProblemType.NO_SUCH_LEASE, "Lease " + lease + " does not exist. It may have expired or been revoked.");
     }
 
     /** The problem of a request that this node did not accept. Nothing was changed. */
@@ -365,17 +367,24 @@ public final class Outcomes {
                 Problem.of(
                         ProblemType.NOT_READY,
                         "All members must be upgraded first; format_level in /v1/members shows which are not.");
-            case NO_RIGHT -> Problem.of(ProblemType.FORBIDDEN, "A permission was revoked while the request was waiting.");
+            case NO_RIGHT ->
+                Problem.of(ProblemType.FORBIDDEN, "A permission was revoked while the request was waiting.");
             case ENFORCEMENT_BEGAN ->
-                Problem.of(ProblemType.NOT_READY, "Access control was turned on while the request was waiting; send the request again.");
-            case TIMED_OUT -> Problem.of(ProblemType.TIMED_OUT, "The request's timeout expired before the node could process it.");
-            case STOPPING -> Problem.of(ProblemType.STOPPING, "The node is shutting down; send the request to another node.");
-            case BROKEN -> Problem.of(ProblemType.BROKEN, "The node has detected an internal inconsistency; see /v1/status.");
+                Problem.of(
+                        ProblemType.NOT_READY,
+                        "Access control was turned on while the request was waiting; send the request again.");
+            case TIMED_OUT ->
+                Problem.of(ProblemType.TIMED_OUT, "The request's timeout expired before the node could process it.");
+            case STOPPING ->
+                Problem.of(ProblemType.STOPPING, "The node is shutting down; send the request to another node.");
+            case BROKEN ->
+                Problem.of(ProblemType.BROKEN, "The node has detected an internal inconsistency; see /v1/status.");
         };
     }
 
     public static Problem unknown() {
-        return unknown("The write may have been applied, or may be applied later. Retry it only with the same Idempotency-Key.");
+        return unknown(
+                "The write may have been applied, or may be applied later. Retry it only with the same Idempotency-Key.");
     }
 
     public static Problem unknown(String detail) {

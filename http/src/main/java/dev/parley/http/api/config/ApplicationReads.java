@@ -37,7 +37,8 @@ import java.util.stream.Stream;
  */
 public final class ApplicationReads {
     /** The permissions for layers depend on which layers have entries, so they are checked during the read. */
-    public static final RouteRights RIGHTS = RouteRights.of((request, applications) -> List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG, baseLayer(applications))));
+    public static final RouteRights RIGHTS = RouteRights.of((request, applications) ->
+            List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG, baseLayer(applications))));
 
     private static final Pattern SEPARATOR = Pattern.compile(",|%2[Cc]");
 

@@ -36,7 +36,8 @@ final class DescribedRights {
 
     private static String describe(Need need, Route route) {
         return switch (need) {
-            case Need.Somewhere(var verb, var kind, var suggested) -> "`" + verb.text() + " " + kind.text() + "` on at least one name";
+            case Need.Somewhere(var verb, var kind, var suggested) ->
+                "`" + verb.text() + " " + kind.text() + "` on at least one name";
             case Need.Of(var verb, AccessKind kind, KeyRange range) -> {
                 String permission = new Permission(verb, kind, range).toString();
                 String action = "`" + verb.text() + " " + kind.text() + "`";

@@ -195,7 +195,9 @@ public final class Caller {
 
     private Problem refusal(Permission missing) {
         return user.isEmpty()
-                ? Problem.of(ProblemType.UNAUTHENTICATED, "The request needs a token in the header Authorization: Bearer <token>.")
+                ? Problem.of(
+                                ProblemType.UNAUTHENTICATED,
+                                "The request needs a token in the header Authorization: Bearer <token>.")
                         .withHeader("WWW-Authenticate", "Bearer")
                 : AccessAnswers.denied(missing.toString());
     }

@@ -45,7 +45,10 @@ class SecretsTest {
             for (String request : List.of(OPEN_PROD, "GET /spring/orders/prod", "GET /spring/orders,shop/prod/main")) {
                 HttpReply refused = enforced.send(request, user);
                 assertRefused(403, refused);
-                assertEquals("read config orders/_base/*", refused.json().path("missing").asText(), request);
+                assertEquals(
+                        "read config orders/_base/*",
+                        refused.json().path("missing").asText(),
+                        request);
             }
         }
     }

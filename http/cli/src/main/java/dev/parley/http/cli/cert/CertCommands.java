@@ -37,7 +37,7 @@ public final class CertCommands {
             description =
                     "Writes a folder for each node, with node.yaml, the cluster's secret and certificates for a year."
                             + " In a folder that an earlier call wrote, it renews the certificates and keeps everything else."
- + " A node that is new to the folder is configured for the cluster of the nodes in it.")
+                            + " A node that is new to the folder is configured for the cluster of the nodes in it.")
     static final class Create implements Runnable {
         @Spec
         CommandSpec spec = CommandSpec.create();
@@ -85,8 +85,9 @@ public final class CertCommands {
                 }
                 spec.commandLine()
                         .getErr()
-                        .println("warning: " + out + " has no node.yaml of the cluster " + cluster
-                                + ", so the new configuration describes a new cluster of the nodes that you have listed");
+                        .println(
+                                "warning: " + out + " has no node.yaml of the cluster " + cluster
+                                        + ", so the new configuration describes a new cluster of the nodes that you have listed");
             }
             return ClusterPlan.of(cluster, places);
         }

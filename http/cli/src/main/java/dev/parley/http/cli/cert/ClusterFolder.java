@@ -58,7 +58,9 @@ final class ClusterFolder {
     /** Whether an earlier call has written this folder, and one of the nodes has no configuration in it. */
     boolean isExtendedBy(List<NodePlace> nodes) {
         return Files.exists(root.resolve("secret"))
-                && nodes.stream().anyMatch(node -> !Files.exists(root.resolve(node.name()).resolve(CONFIGURATION)));
+                && nodes.stream()
+                        .anyMatch(
+                                node -> !Files.exists(root.resolve(node.name()).resolve(CONFIGURATION)));
     }
 
     /** @throws CertFailure when the folder cannot be read or written */

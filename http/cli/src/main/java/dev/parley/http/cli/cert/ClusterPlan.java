@@ -35,7 +35,8 @@ record ClusterPlan(String id, List<ZooKeeperPeer> peers, String connect) {
         } catch (ConfigException invalid) {
             return Optional.empty();
         }
-        String id = settings.givenValues(Setting.CLUSTER_ID).stream().findFirst().orElse(defaultId);
+        String id =
+                settings.givenValues(Setting.CLUSTER_ID).stream().findFirst().orElse(defaultId);
         List<ZooKeeperPeer> peers = settings.givenValues(Setting.EMBEDDED_PEERS).stream()
                 .flatMap(peer -> ZooKeeperPeer.parse(peer).stream())
                 .toList();

@@ -55,8 +55,7 @@ public final class SecureNodes {
     /** @throws CertFailure when the data directory cannot be written */
     public static SecureNodes in(Path data) {
         Path folder = data.resolve("pki");
-        Path certificates =
-                new ClusterFolder(folder, new CertificateMaker(CLUSTER, Instant.now())).writeShared();
+        Path certificates = new ClusterFolder(folder, new CertificateMaker(CLUSTER, Instant.now())).writeShared();
         return new SecureNodes(certificates, folder.resolve("ca.pem"), data.resolve("admin.access"));
     }
 

@@ -84,13 +84,10 @@ public final class Endpoint implements SharedJson {
      */
     private static void trust(
             Map<String, String> environment, List<Path> usualAuthorities, Optional<CredentialFiles> usualCertificate) {
-        List<Path> authorities =
-                file(environment, CA_FILE).map(List::of).orElse(usualAuthorities);
+        List<Path> authorities = file(environment, CA_FILE).map(List::of).orElse(usualAuthorities);
         Optional<CredentialFiles> certificate = file(environment, CERTIFICATE_FILE)
                 .map(file -> new CredentialFiles(
-                        file,
-                        file(environment, KEY_FILE).orElse(file),
-                        file(environment, PASSWORD_FILE)))
+                        file, file(environment, KEY_FILE).orElse(file), file(environment, PASSWORD_FILE)))
                 .or(() -> usualCertificate);
         if (authorities.isEmpty() && certificate.isEmpty()) {
             return;

@@ -136,7 +136,8 @@ public record NodeRequest(
                 status = connection.getResponseCode();
             }
             if (status < 0) {
-                throw new CommandFailure(ExitCode.UNAVAILABLE, "what answers at " + node + " does not speak HTTP" + tlsHint(node));
+                throw new CommandFailure(
+                        ExitCode.UNAVAILABLE, "what answers at " + node + " does not speak HTTP" + tlsHint(node));
             }
             if (status >= 400) {
                 throw refused.because(new Refusal(status, bytes(connection.getErrorStream())));
@@ -155,7 +156,9 @@ public record NodeRequest(
 
     /** A node that requires TLS closes a plain connection without a response. */
     private static String tlsHint(NodeUrl node) {
-        return node.isTls() ? "" : " (if the node requires TLS, use https://" + node.uri().getRawAuthority() + ")";
+        return node.isTls()
+                ? ""
+                : " (if the node requires TLS, use https://" + node.uri().getRawAuthority() + ")";
     }
 
     /** The node holds such a request on purpose, and only the command knows what it is waiting for. */

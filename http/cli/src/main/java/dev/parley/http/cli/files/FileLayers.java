@@ -68,7 +68,8 @@ public final class FileLayers {
 
     /** Every Spring Boot service has an application.yml of its own, but here that file name means the layer of all applications. */
     private static void warnOfSharedName(FileLayer layer, Consumer<String> warnings) {
-        if (!LayerNames.isLayer(layer.prefix()) || !LayerNames.applicationOf(layer.prefix()).equals(LayerNames.SHARED)) {
+        if (!LayerNames.isLayer(layer.prefix())
+                || !LayerNames.applicationOf(layer.prefix()).equals(LayerNames.SHARED)) {
             return;
         }
         layer.values().values().stream()

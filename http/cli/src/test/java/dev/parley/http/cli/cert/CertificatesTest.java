@@ -56,7 +56,8 @@ final class CertificatesTest {
         for (String node : List.of("n4", "n5")) {
             String yaml = Files.readString(out.resolve(node).resolve("node.yaml"));
             assertTrue(yaml.contains("cluster:\n  id: \"orders\""), yaml);
-            assertTrue(yaml.endsWith("zookeeper:\n  connect: \"10.0.0.1:17070,10.0.0.2:17070,10.0.0.3:17070\"\n"), yaml);
+            assertTrue(
+                    yaml.endsWith("zookeeper:\n  connect: \"10.0.0.1:17070,10.0.0.2:17070,10.0.0.3:17070\"\n"), yaml);
         }
     }
 

@@ -39,7 +39,9 @@ final class FileLayersTest {
                 List.of(
                         "application.yml sets spring.application.name in application/_base/",
                         "own.yml sets spring.application.name in application/prod/"),
-                warnings.stream().map(warning -> warning.substring(0, warning.indexOf(','))).toList());
+                warnings.stream()
+                        .map(warning -> warning.substring(0, warning.indexOf(',')))
+                        .toList());
     }
 
     @Test

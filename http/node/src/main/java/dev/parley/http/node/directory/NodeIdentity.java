@@ -46,7 +46,12 @@ public final class NodeIdentity {
         if (configured.isPresent() && knownLog().isEmpty() && newLog().isEmpty()) {
             return read("node").equals(configured) ? configured.get() : write("node", configured.get());
         }
-        return agreed("node", configured, "node.id", kept -> "choose another with --data", () -> "n-" + randomHex(random, NAME_BYTES));
+        return agreed(
+                "node",
+                configured,
+                "node.id",
+                kept -> "choose another with --data",
+                () -> "n-" + randomHex(random, NAME_BYTES));
     }
 
     /**
@@ -68,7 +73,11 @@ public final class NodeIdentity {
     }
 
     private String agreed(
-            String fact, Optional<String> configured, String key, UnaryOperator<String> remedy, Supplier<String> first) {
+            String fact,
+            Optional<String> configured,
+            String key,
+            UnaryOperator<String> remedy,
+            Supplier<String> first) {
         Optional<String> kept = read(fact);
         if (kept.isPresent() && configured.isPresent() && !kept.equals(configured)) {
             throw new StartFailure(key + " must be " + kept.get() + " in the data directory " + directory.getParent()
