@@ -29,7 +29,7 @@ public final class LockAcquisition {
             converter = OneLine.class,
             paramLabel = "<duration>",
             description = "How long others wait when this machine fails, 10s to 24h. Default: 30s")
-    private String ttl = "";
+    private @Nullable String ttl;
 
     @Option(
             names = "--wait",
@@ -44,7 +44,7 @@ public final class LockAcquisition {
     }
 
     public Duration ttl() {
-        Duration parsed = LeaseKeeper.duration("--ttl", ttl.isEmpty() ? "30s" : ttl);
+        Duration parsed = LeaseKeeper.duration("--ttl", ttl == null ? "30s" : ttl);
         if (parsed.toSeconds() < 10 || parsed.toHours() > 24) {
             throw new CommandFailure(ExitCode.USAGE, "--ttl must be from 10s to 24h, was " + ttl);
         }
@@ -70,7 +70,7 @@ public final class LockAcquisition {
     JsonNode acquire(Endpoint endpoint, Terminal terminal, String kind, String name, ObjectNode request, String lease) {
         if (lease.isEmpty()) {
             request.put("ttl", ttl().toMillis() + "ms");
-        } else if (ttl.isEmpty()) {
+        } else if (ttl == null) {
             request.put("lease", lease);
         } else {
             throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease exclude each other");
