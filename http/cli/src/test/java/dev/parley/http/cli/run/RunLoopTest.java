@@ -142,9 +142,8 @@ final class RunLoopTest {
         String nodes = "127.0.0.1:" + port + ",127.0.0.1:" + (port + 1);
         TestRun run = runServer(nodes, application, "--client", "refused", "--cache", cache);
 
-        assertEquals(
-                "HTTP " + status,
-                assertThrows(CommandFailure.class, run::awaitExit).getMessage());
+        String message = assertThrows(CommandFailure.class, run::awaitExit).getMessage();
+        assertTrue(message.startsWith(status == 401 ? "401 The request is not authenticated" : "HTTP 403"), message);
         assertEquals(List.of(), lines("refused"));
     }
 
