@@ -44,6 +44,9 @@ public final class EntryCodec {
     /** The level at which a deleted user's name stops owning anything, and user names may be e-mail addresses. */
     public static final int LEVEL_OF_USER_IDENTITIES = 8;
 
+    /** The level at which a client's rejection counts although the roll-out already counts as many clients as it may. */
+    public static final int LEVEL_OF_LATE_REJECTIONS = 8;
+
     public static final int LOWEST_LEVEL = 1;
 
     private static final int LEVEL_OF_CORRELATION = 2;

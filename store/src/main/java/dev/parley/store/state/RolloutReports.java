@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand.NoteReaders;
 import dev.parley.store.data.Bytes;
@@ -8,6 +9,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.rollout.RolloutPlan.Threshold;
 import dev.parley.store.view.ConfigAck;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
@@ -98,12 +100,17 @@ final class RolloutReports {
 
     private static void count(BatchContext run, Rollout rollout, String client, long since) {
         boolean isNew = Rollouts.reader(run.map(), rollout.id(), client).isEmpty();
-        if (isNew && Rollouts.tally(run.map(), rollout.id()).readers() >= Limits.ROLLOUT_CLIENTS_MAX) {
+        boolean isBeyondLimit =
+                isNew && Rollouts.tally(run.map(), rollout.id()).readers() >= Limits.ROLLOUT_CLIENTS_MAX;
+        if (isBeyondLimit && !countsLateRejections(run, rollout)) {
             return;
         }
         List<ConfigAck> acks = acksOf(run, rollout, client, since);
         Optional<ConfigAck> rejected =
                 acks.stream().filter(ack -> !ack.applied()).findFirst();
+        if (isBeyondLimit && rejected.isEmpty()) {
+            return;
+        }
         Said said = rejected.isPresent() ? Said.REJECTED : acks.isEmpty() ? Said.NOTHING : Said.APPLIED;
         Tally tally = Rollouts.putReader(run.map(), rollout.id(), new Reader(client, since, said));
         if (rejected.isPresent() && rollout.plan().rejected().isReachedBy(tally.rejected(), tally.readers())) {
@@ -111,6 +118,17 @@ final class RolloutReports {
             String reason = client + " rejected it" + (why.isEmpty() ? "" : ": " + why);
             RolloutHandler.takeBack(run, rollout, State.STOPPED, reason);
         }
+    }
+
+    /**
+     * A number of rejections must stop a roll-out however large the fleet is, and that number bounds the additional records. A percentage
+     * stays with the clients that are counted, because adding only those that reject would distort it.
+     */
+    private static boolean countsLateRejections(BatchContext run, Rollout rollout) {
+        Threshold threshold = rollout.plan().rejected();
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_LATE_REJECTIONS
+                && threshold.amount() > 0
+                && !threshold.ofHundred();
     }
 
     /** What the client said of the paths since it has the new value. */
