@@ -149,6 +149,39 @@
       </properties>
     </profile>
 
+    <!--
+      Tests with containers run after the others, on an idle machine. Linux schedules all of Docker's containers as one group, which can
+      weigh as little as one thread of the other tests. Beside their hundred runnable threads, nodes in containers then never become ready.
+    -->
+    <profile>
+      <id>extended</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludedGroups>containers</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>container-tests</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>containers</groups>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- Nodes that are wrong on purpose, for parley consistency convict: target/variants/NAME. The jars stay as they are. -->
     <profile>
       <id>variants</id>
