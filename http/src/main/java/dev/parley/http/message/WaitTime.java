@@ -23,8 +23,13 @@ public final class WaitTime {
         try {
             return wait.get();
         } finally {
-            sum.add(clock.getAsLong() - began);
+            add(clock.getAsLong() - began);
         }
+    }
+
+    /** Counts a wait that did not block a thread. */
+    public void add(long waitedNanos) {
+        sum.add(waitedNanos);
     }
 
     /** All waits that are over, together. */

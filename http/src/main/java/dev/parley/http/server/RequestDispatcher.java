@@ -151,6 +151,8 @@ final class RequestDispatcher {
                 Handling handling = direct.route().handlers().get(request.method());
                 if (handling instanceof Handling.Prompt(var handler)) {
                     handler.answer(request, direct.subject()).thenAcceptAsync(this::send, answering);
+                } else if (handling instanceof Handling.Poll(var handler)) {
+                    handler.answer(request, direct.subject()).thenAccept(this::send);
                 } else if (handling instanceof Handling.Direct(var handler)) {
                     send(() -> handler.answer(request, direct.subject()));
                 } else {

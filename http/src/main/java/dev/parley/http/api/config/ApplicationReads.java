@@ -26,8 +26,10 @@ import dev.parley.store.rollout.PathTrail;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -54,33 +56,38 @@ public final class ApplicationReads {
     /** @param applications weakest first, without the shared one */
     public record Query(List<String> applications, List<String> profiles, boolean opensSecrets) {}
 
-    /** @param response renders the layers; it gets them both as they are stored and merged */
-    public Answer serve(
-            ApiRequest request, Params params, Query query, BiFunction<LayerStack, MergedConfig, Answer> response) {
-        List<Bytes> prefixes = LayerNames.prefixes(query.applications(), query.profiles()).stream()
-                .map(Bytes::utf8)
-                .toList();
+    /** As {@link #start}, for a handler whose thread waits for the response. */
+    public Answer serve(ApiRequest request, Params params, Query query, Function<ApplicationLayers, Answer> response) {
+        return start(request, params, query, response).join().get();
+    }
+
+    CompletableFuture<Supplier<Answer>> start(
+            ApiRequest request, Params params, Query query, Function<ApplicationLayers, Answer> response) {
         // One range for each application, not for each layer, keeps a waiting client cheap. Other profiles wake it in
         // vain, which is rare.
         List<KeyRange> ranges = Stream.concat(Stream.of(LayerNames.SHARED), query.applications().stream())
                 .distinct()
                 .map(application -> range(application + "/"))
                 .toList();
-        Answer answer = reads.serve(
+        CompletableFuture<Supplier<Answer>> result = reads.start(
                 request,
                 params,
                 ranges,
-                (read, reserveHeap) -> content(request.caller(), read, reserveHeap, prefixes, query, response));
-        return query.opensSecrets() ? answer.header("Cache-Control", "no-store") : answer;
+                (read, reserveHeap) -> content(request.caller(), read, reserveHeap, query, response));
+        return query.opensSecrets()
+                ? result.thenApply(answer -> () -> answer.get().header("Cache-Control", "no-store"))
+                : result;
     }
 
     private Content content(
             Caller caller,
             OpenRead read,
             LongConsumer reserveHeap,
-            List<Bytes> prefixes,
             Query query,
-            BiFunction<LayerStack, MergedConfig, Answer> response) {
+            Function<ApplicationLayers, Answer> response) {
+        List<Bytes> prefixes = LayerNames.prefixes(query.applications(), query.profiles()).stream()
+                .map(Bytes::utf8)
+                .toList();
         for (Bytes prefix : prefixes) {
             Need need = Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(prefix));
             if (!caller.may(need) && !isEmpty(read, KeyRange.prefix(prefix))) {
@@ -88,19 +95,20 @@ public final class ApplicationReads {
             }
         }
         MergeCache.Result merge = merges.merge(read, prefixes, reserveHeap);
-        LayerReader.Merged stored = merge.merged();
         // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
         // revoked.
-        stored.layers().forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, range(layer.prefix()))));
+        merge.needs().forEach(caller::require);
         List<ConfigLayer> withSecrets = query.opensSecrets() ? merge.withSecrets() : List.of();
         withSecrets.forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.SECRET, range(layer.prefix()))));
         return new Content(merge.digest(), () -> {
             if (withSecrets.isEmpty()) {
-                return response.apply(new LayerStack(read.revision(), stored.layers()), stored.config());
+                return response.apply(merge.layers());
             }
             caller.trail().requireRecord();
-            List<ConfigLayer> opened = stored.layers().stream().map(this::open).toList();
-            return response.apply(new LayerStack(read.revision(), opened), MergedConfig.of(opened));
+            List<ConfigLayer> opened =
+                    merge.layers().stack().layers().stream().map(this::open).toList();
+            return response.apply(
+                    new ApplicationLayers(new LayerStack(read.revision(), opened), MergedConfig.of(opened)));
         });
     }
 

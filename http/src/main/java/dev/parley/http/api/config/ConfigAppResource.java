@@ -6,7 +6,6 @@ import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.appconfig.Property;
@@ -17,12 +16,14 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * {@code /v1/config-apps/<application>}: the layers of an application and its profiles, read at one revision. The route is direct because
- * every instance of an application waits in it, and a request that waits inside Javalin also holds the servlet's objects and a deep stack.
+ * every instance of an application waits in it, and a request that waits inside Javalin holds a thread and the servlet's objects.
  */
 public final class ConfigAppResource implements Resource {
     private static final List<String> PARAMETERS = Stream.concat(
@@ -38,16 +39,16 @@ public final class ConfigAppResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/config-apps/<application>", ApplicationReads.RIGHTS, AuditClass.SECRETS)
-                .direct("GET", this::get));
+                .directPoll(this::get));
     }
 
-    private Answer get(ApiRequest request, String name) {
+    private CompletionStage<Supplier<Answer>> get(ApiRequest request, String name) {
         String application = ResourceNames.ofPath(name);
         Params params = request.params(PARAMETERS);
         List<String> profiles = NameLists.profiles(
                 params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));
         var query = new ApplicationReads.Query(List.of(application), profiles, opensSecrets(params));
-        return applications.serve(request, params, query, form(params.text("as").orElse("flat")));
+        return applications.start(request, params, query, form(params.text("as").orElse("flat")));
     }
 
     private static boolean opensSecrets(Params params) {
@@ -58,15 +59,17 @@ public final class ConfigAppResource implements Resource {
         };
     }
 
-    private static BiFunction<LayerStack, MergedConfig, Answer> form(String name) {
+    private static Function<ApplicationLayers, Answer> form(String name) {
         return switch (name) {
-            case "layers" -> (stack, merged) -> Answer.of(200).body(Answer.JSON, stack.toJson());
-            case "explain" -> (stack, merged) -> Answer.json(200, explanation(stack.revision(), merged));
+            case "layers" -> layers -> Answer.of(200).body(Answer.JSON, layers.body(name, layers.stack()::toJson));
+            case "explain" ->
+                layers -> Answer.json(200, explanation(layers.stack().revision(), layers.merged()));
             default -> {
                 ProgramForm form = ProgramForm.named(name)
                         .orElseThrow(() -> Problem.parameter(
                                 "as", "as must be one of flat, tree, yaml, properties, env, layers, explain."));
-                yield (stack, merged) -> Answer.of(200).stored(form.mediaType(), form.render(merged));
+                yield layers ->
+                        Answer.of(200).stored(form.mediaType(), layers.body(name, () -> form.render(layers.merged())));
             }
         };
     }

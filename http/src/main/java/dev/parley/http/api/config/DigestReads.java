@@ -23,6 +23,7 @@ import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -53,8 +54,14 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
         Content read(OpenRead read, LongConsumer reserveHeap);
     }
 
-    /** @param ranges the paths whose change can alter the content */
+    /** As {@link #start}, for a handler whose thread waits for the response. */
     Answer serve(ApiRequest request, Params params, List<KeyRange> ranges, ContentReader content) {
+        return start(request, params, ranges, content).join().get();
+    }
+
+    /** @param ranges the paths whose change can alter the content */
+    CompletableFuture<Supplier<Answer>> start(
+            ApiRequest request, Params params, List<KeyRange> ranges, ContentReader content) {
         ReadLevel level = ReadLevel.of(params);
         Replica seen = clients.seenBy(request, params, request.replica());
         Function<OpenRead, Answer> evaluate = read -> evaluate(request, read, content);
@@ -62,9 +69,9 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
         if (wait.isPresent()
                 && request.hasHeader("If-None-Match")
                 && level.revision().isEmpty()) {
-            return longPoll.on(seen).awaitModified(request, level, Keyspace.CONFIG, ranges, wait.get(), evaluate);
+            return longPoll.on(seen).whenModified(request, level, Keyspace.CONFIG, ranges, wait.get(), evaluate);
         }
-        return ConfigReads.answer(level, seen, evaluate);
+        return CompletableFuture.completedFuture(() -> ConfigReads.answer(level, seen, evaluate));
     }
 
     private static Answer evaluate(Request request, OpenRead read, ContentReader reader) {

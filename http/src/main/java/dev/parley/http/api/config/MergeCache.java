@@ -6,6 +6,10 @@ import com.google.common.primitives.Ints;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.LayerStack;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -49,9 +53,11 @@ final class MergeCache {
 
     /**
      * @param digest the {@code ETag} of the layers
+     * @param needs the permissions to read the layers; waiting clients remember them, and so share these objects
      * @param withSecrets the layers that have sealed values
      */
-    record Result(LayerReader.Merged merged, String digest, List<ConfigLayer> withSecrets) {}
+    record Result(
+            ApplicationLayers layers, String digest, List<Need> needs, List<ConfigLayer> withSecrets, long heapBytes) {}
 
     private final Cache<Layers, List<Key>> rolledOutPaths = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
@@ -65,8 +71,8 @@ final class MergeCache {
     private final Cache<ClientLayers, Result> merges = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
             .maximumWeight(MemoryBudget.MERGED_LAYERS.bytes() / 4 * 3)
-            .weigher((ClientLayers layers, Result result) ->
-                    Ints.saturatedCast(layers.heapBytes() + result.merged().heapBytes()))
+            .weigher(
+                    (ClientLayers layers, Result result) -> Ints.saturatedCast(layers.heapBytes() + result.heapBytes()))
             .build();
 
     /** As {@link LayerReader#merge}. */
@@ -111,6 +117,10 @@ final class MergeCache {
         List<ConfigLayer> withSecrets = merged.layers().stream()
                 .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::occursIn))
                 .toList();
-        return new Result(merged, DigestReads.digest(merged.layers()), withSecrets);
+        List<Need> needs = merged.layers().stream()
+                .map(layer -> Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer.prefix()))))
+                .toList();
+        var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
+        return new Result(layers, DigestReads.digest(merged.layers()), needs, withSecrets, merged.heapBytes());
     }
 }

@@ -1,5 +1,7 @@
 package dev.parley.http.api.resource;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.Problem;
@@ -19,11 +21,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Answers a read only when the key has another state than the client knows, or the client's time is over. */
 public final class LongPoll {
     /** How often a wait checks whether the node stops or the client is gone. */
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
+
+    /** Lets the polls of a fleet keep one copy of their ranges. */
+    private static final Interner<SharedWaits.Subject> SUBJECTS = Interners.newWeakInterner();
 
     private final Replica replica;
     private final LongSupplier nanos;
@@ -82,54 +88,98 @@ public final class LongPoll {
     }
 
     /**
-     * Evaluates a read again after each change in the ranges, until it gives another status than 304 or {@code wait} has passed.
+     * Evaluates a read now, and again after each change in the ranges, until it gives another status than 304 or {@code wait} has passed. No
+     * thread waits between the evaluations.
      *
      * @param ranges the keys whose change can alter the response
+     * @return completes on a thread that may block, with a supplier that returns the response or throws what went wrong
      */
-    public Answer awaitModified(
+    public CompletableFuture<Supplier<Answer>> whenModified(
             Request request,
             ReadLevel level,
             Keyspace keyspace,
             List<KeyRange> ranges,
             Duration wait,
             Function<OpenRead, Answer> evaluate) {
-        long deadline = nanos.getAsLong() + wait.toNanos();
-        var subject = new SharedWaits.Subject(keyspace, ranges, replica instanceof ClientReplica);
-        boolean isWoken = false;
-        while (true) {
-            long seen;
-            // After a timeout the node has to prove that it is current, or one that is cut off would answer 304
-            // forever.
-            try (OpenRead read = isWoken ? level.reopen(replica) : level.open(replica)) {
-                Answer answer = answer(read, wait, evaluate);
-                if (answer.status() != 304 || stopping.getAsBoolean() || deadline - nanos.getAsLong() <= 0) {
-                    return answer;
-                }
-                seen = read.revision();
-            }
-            isWoken = request.waits().during(() -> awaitTogether(request, subject, seen, deadline));
-        }
+        var subject = SUBJECTS.intern(new SharedWaits.Subject(keyspace, ranges, replica instanceof ClientReplica));
+        var poll = new RangePoll(request, level, subject, wait, evaluate);
+        poll.proceed(() -> level.open(replica));
+        return poll.response;
     }
 
-    /** @return whether there may be a change before the deadline */
-    private boolean awaitTogether(Request request, SharedWaits.Subject subject, long seen, long deadline) {
-        SharedWaits.Observer observer =
-                goesOn -> awaitChange(subject.keyspace(), subject.ranges(), seen, CHECK_EVERY::toNanos, goesOn);
-        BooleanSupplier givesUp = () -> deadline - nanos.getAsLong() <= 0 || request.isClientGone();
-        try (SharedWaits.Member member = sharedWaits.join(subject, seen, observer, givesUp)) {
-            while (true) {
-                boolean hasGivenUp = member.hasGivenUp();
-                long left = deadline - nanos.getAsLong();
-                if (left <= 0) {
-                    return false;
-                }
-                if (hasGivenUp) {
-                    throw clientGone();
-                }
-                if (member.await(left)) {
-                    return !stopping.getAsBoolean();
-                }
+    /** One thread at a time works on a poll: first the thread of the request, and then a new thread after each wait. */
+    private final class RangePoll implements SharedWaits.Poll {
+        private final CompletableFuture<Supplier<Answer>> response = new CompletableFuture<>();
+        private final Request request;
+        private final ReadLevel level;
+        private final SharedWaits.Subject subject;
+        private final Duration wait;
+        private final Function<OpenRead, Answer> evaluate;
+        private final long deadline;
+        private long waitingSince;
+
+        RangePoll(
+                Request request,
+                ReadLevel level,
+                SharedWaits.Subject subject,
+                Duration wait,
+                Function<OpenRead, Answer> evaluate) {
+            this.request = request;
+            this.level = level;
+            this.subject = subject;
+            this.wait = wait;
+            this.evaluate = evaluate;
+            this.deadline = nanos.getAsLong() + wait.toNanos();
+        }
+
+        /** Completes the response, or begins the next wait. */
+        void proceed(Supplier<OpenRead> open) {
+            Answer answer;
+            long seen;
+            try (OpenRead read = open.get()) {
+                answer = answer(read, wait, evaluate);
+                seen = read.revision();
+            } catch (RuntimeException | Error failure) {
+                response.complete(() -> {
+                    throw failure;
+                });
+                return;
             }
+            if (answer.status() != 304 || stopping.getAsBoolean() || nanosLeft() <= 0) {
+                response.complete(() -> answer);
+                return;
+            }
+            waitingSince = nanos.getAsLong();
+            SharedWaits.Observer observer =
+                    goesOn -> awaitChange(subject.keyspace(), subject.ranges(), seen, CHECK_EVERY::toNanos, goesOn);
+            sharedWaits.join(subject, seen, observer, this);
+        }
+
+        @Override
+        public long nanosLeft() {
+            return deadline - nanos.getAsLong();
+        }
+
+        @Override
+        public boolean isClientGone() {
+            return request.isClientGone();
+        }
+
+        @Override
+        public void resume(SharedWaits.Reason reason) {
+            Thread.ofVirtual().name("parley-long-poll").start(() -> {
+                request.waits().add(nanos.getAsLong() - waitingSince);
+                proceed(() -> openAfter(reason));
+            });
+        }
+
+        /** After a timeout the node has to prove that it is current, or a node that is cut off would respond with 304 forever. */
+        private OpenRead openAfter(SharedWaits.Reason reason) {
+            if (reason == SharedWaits.Reason.CLIENT_GONE) {
+                throw clientGone();
+            }
+            boolean isWoken = reason == SharedWaits.Reason.GROUP_ENDED && !stopping.getAsBoolean() && nanosLeft() > 0;
+            return isWoken ? level.reopen(replica) : level.open(replica);
         }
     }
 

@@ -64,6 +64,13 @@ public final class Route implements EndpointMetadata {
         CompletionStage<Supplier<Answer>> answer(ApiRequest request, String rest);
     }
 
+    /** Serves one method in front of Javalin, and gives up its thread while the request waits for a change. */
+    @FunctionalInterface
+    public interface PollHandler {
+        /** @return what makes the answer; the thread that completes the stage sends the answer, and may block in doing so */
+        CompletionStage<Supplier<Answer>> answer(ApiRequest request, String rest);
+    }
+
     /** How a method is served. */
     public sealed interface Handling {
         record Ordinary(Handler handler) implements Handling {}
@@ -72,6 +79,8 @@ public final class Route implements EndpointMetadata {
 
         /** Never waits, unless for the body. */
         record Prompt(PromptHandler handler) implements Handling {}
+
+        record Poll(PollHandler handler) implements Handling {}
     }
 
     private Route(
@@ -159,6 +168,11 @@ public final class Route implements EndpointMetadata {
     /** As {@link #direct}, for a handler that never waits. */
     public Route directPrompt(String method, PromptHandler handler) {
         return add(method, new Handling.Prompt(handler));
+    }
+
+    /** As {@link #direct}, for a long poll in which thousands of clients wait at once. */
+    public Route directPoll(PollHandler handler) {
+        return add("GET", new Handling.Poll(handler));
     }
 
     private Route add(String method, Handling handler) {

@@ -2,28 +2,32 @@ package dev.parley.http.api.resource;
 
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
  * Lets long polls for the same ranges share one wait at the replica. All instances of an application poll the same layers, and thousands of
  * separate waits would keep the replica's thread busy with renewing them. Thread-safe.
  *
- * <p>The first poll starts a group, whose own thread waits for the change and then wakes the members. A later poll joins the group if it has
+ * <p>The first poll starts a group, whose thread waits for the change and then resumes the members. A later poll joins the group if it has
  * read a revision at or after the one from which the group waits, because only then does the group notice every change that the poll has not
  * seen. Otherwise it starts a new group, which later polls join.
  *
- * <p>The group's thread also checks whether members should give up. A member that woke up to check for itself would have its stack copied
- * to the heap again each time.
+ * <p>Members have no thread, and no timer until their deadline is near. The group's thread checks their deadlines and their connections.
  */
 final class SharedWaits {
-    /** A check costs a system call, so a large group checks its members in turns. */
+    /** Checking a connection costs a system call, so a large group checks its members in turns. */
     private static final int CHECKS_AT_ONCE_MAX = 1_000;
+
+    /** Longer than the time between two checks of a group, so that every timer is set before it is due. */
+    private static final Duration NEAR_DEADLINE = Duration.ofSeconds(2);
 
     /** @param includesRollouts whether the steps of a roll-out count as changes, as they do for clients with a name */
     record Subject(Keyspace keyspace, List<KeyRange> ranges, boolean includesRollouts) {}
@@ -35,65 +39,88 @@ final class SharedWaits {
         void await(BooleanSupplier goesOn);
     }
 
-    private final Map<Subject, Group> groups = new HashMap<>();
-
-    /**
-     * Makes the current thread a member of a group until it closes the result.
-     *
-     * @param seen the revision that the poll has read
-     * @param givesUp is asked periodically on another thread, and never after the member is closed
-     */
-    synchronized Member join(Subject subject, long seen, Observer observer, BooleanSupplier givesUp) {
-        Group group = groups.get(subject);
-        if (group == null || group.since > seen) {
-            Group started = new Group(subject, seen);
-            Thread.ofVirtual().name("parley-long-polls").start(() -> started.observe(observer));
-            groups.put(subject, started);
-            group = started;
-        }
-        var member = new Member(group, givesUp);
-        group.members.add(member);
-        return member;
+    /** Why a poll no longer waits. */
+    enum Reason {
+        /** There may be a change, or the node is stopping. */
+        GROUP_ENDED,
+        TIMED_OUT,
+        CLIENT_GONE
     }
 
-    final class Member implements AutoCloseable {
-        private final Thread thread = Thread.currentThread();
+    /** A long poll. Its methods are called on any thread, and must not block. */
+    interface Poll {
+        long nanosLeft();
+
+        /** Is never called during or after {@link #resume}, when the connection may already serve the client's next request. */
+        boolean isClientGone();
+
+        /** Is called once for each {@link SharedWaits#join}. */
+        void resume(Reason reason);
+    }
+
+    private final Map<Subject, Group> groups = new HashMap<>();
+
+    /** @param seen the revision that the poll has read */
+    void join(Subject subject, long seen, Observer observer, Poll poll) {
+        Member member;
+        synchronized (this) {
+            Group group = groups.get(subject);
+            if (group == null || group.since > seen) {
+                Group started = new Group(subject, seen);
+                Thread.ofVirtual().name("parley-long-polls").start(() -> started.observe(observer));
+                groups.put(subject, started);
+                group = started;
+            }
+            member = new Member(group, poll);
+            group.members.add(member);
+        }
+        member.checkDeadline();
+    }
+
+    private final class Member {
         private final Group group;
-        private final BooleanSupplier givesUp;
-        private volatile boolean hasGivenUp;
-        private boolean isClosed;
+        private final Poll poll;
+        private boolean hasTimer;
+        private boolean hasResumed;
 
-        private Member(Group group, BooleanSupplier givesUp) {
+        Member(Group group, Poll poll) {
             this.group = group;
-            this.givesUp = givesUp;
+            this.poll = poll;
         }
 
-        /** Blocks for at most the timeout, and may return early. @return whether the group has ended, so that the poll has to read again */
-        boolean await(long timeoutNanos) {
-            if (!group.hasEnded && !hasGivenUp) {
-                LockSupport.parkNanos(this, timeoutNanos);
+        synchronized void checkDeadline() {
+            if (hasTimer || hasResumed) {
+                return;
             }
-            return group.hasEnded;
-        }
-
-        boolean hasGivenUp() {
-            return hasGivenUp;
-        }
-
-        private synchronized void check() {
-            if (!isClosed && givesUp.getAsBoolean()) {
-                hasGivenUp = true;
-                LockSupport.unpark(thread);
+            long left = poll.nanosLeft();
+            if (left <= NEAR_DEADLINE.toNanos()) {
+                hasTimer = true;
+                CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS, Runnable::run)
+                        .execute(() -> leave(Reason.TIMED_OUT));
             }
         }
 
-        @Override
-        public void close() {
-            synchronized (this) {
-                isClosed = true;
+        void checkConnection() {
+            if (isClientGone()) {
+                leave(Reason.CLIENT_GONE);
             }
+        }
+
+        private synchronized boolean isClientGone() {
+            return !hasResumed && poll.isClientGone();
+        }
+
+        private void leave(Reason reason) {
             synchronized (SharedWaits.this) {
                 group.members.remove(this);
+            }
+            resume(reason);
+        }
+
+        synchronized void resume(Reason reason) {
+            if (!hasResumed) {
+                hasResumed = true;
+                poll.resume(reason);
             }
         }
     }
@@ -102,7 +129,6 @@ final class SharedWaits {
         private final Subject subject;
         private final long since;
         private final SequencedSet<Member> members = new LinkedHashSet<>();
-        private volatile boolean hasEnded;
 
         Group(Subject subject, long since) {
             this.subject = subject;
@@ -111,13 +137,16 @@ final class SharedWaits {
 
         /** @return whether the group has members */
         private boolean checkMembers() {
+            List<Member> all;
             List<Member> due;
             synchronized (SharedWaits.this) {
-                due = members.stream().limit(CHECKS_AT_ONCE_MAX).toList();
+                all = List.copyOf(members);
+                due = all.subList(0, Math.min(all.size(), CHECKS_AT_ONCE_MAX));
                 due.forEach(members::addLast);
             }
-            due.forEach(Member::check);
-            return !due.isEmpty();
+            all.forEach(Member::checkDeadline);
+            due.forEach(Member::checkConnection);
+            return !all.isEmpty();
         }
 
         void observe(Observer observer) {
@@ -127,10 +156,10 @@ final class SharedWaits {
                 List<Member> waiting;
                 synchronized (SharedWaits.this) {
                     groups.remove(subject, this);
-                    hasEnded = true;
                     waiting = List.copyOf(members);
+                    members.clear(); // or one member's timer would keep all the others in memory
                 }
-                waiting.forEach(member -> LockSupport.unpark(member.thread));
+                waiting.forEach(member -> member.resume(Reason.GROUP_ENDED));
             }
         }
     }

@@ -69,23 +69,23 @@ public final class SpringResource implements Protocol {
         }
         // Clients add parameters that are meant for a git backend, such as forceRefresh, so none is refused here.
         Params params = request.someParams(List.of());
-        return reads.serve(
-                request, params, new ApplicationReads.Query(applications, profiles, true), (stack, merged) -> {
-                    JsonWriter json = new JsonWriter(1 << 12).object();
-                    json.name("name")
-                            .text(String.join(",", applications))
-                            .name("profiles")
-                            .array();
-                    profiles.forEach(json::text);
-                    json.endArray().name("label");
-                    label.ifPresentOrElse(json::text, json::nothing);
-                    json.name("version")
-                            .text(Long.toString(stack.revision()))
-                            .name("state")
-                            .nothing();
-                    writeSources(json, stack);
-                    return Answer.json(200, json.end());
-                });
+        return reads.serve(request, params, new ApplicationReads.Query(applications, profiles, true), layers -> {
+            LayerStack stack = layers.stack();
+            JsonWriter json = new JsonWriter(1 << 12).object();
+            json.name("name")
+                    .text(String.join(",", applications))
+                    .name("profiles")
+                    .array();
+            profiles.forEach(json::text);
+            json.endArray().name("label");
+            label.ifPresentOrElse(json::text, json::nothing);
+            json.name("version")
+                    .text(Long.toString(stack.revision()))
+                    .name("state")
+                    .nothing();
+            writeSources(json, stack);
+            return Answer.json(200, json.end());
+        });
     }
 
     /** The client merges the sources itself, and expects the strongest first. */

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -150,6 +153,32 @@ class ConfigAppResourceTest {
                 "{\"pool\":2}",
                 server.get(target, "Parley-Client: web-3,zone=a").body());
         assertEquals("{\"pool\":1}", server.get(target).body());
+    }
+
+    @Test
+    void clientsShareABodyOnlyIfTheyAskForTheSameForm() {
+        String target = PROD + "&revision=" + set("orders/prod/db/pool", "1");
+
+        assertEquals("{\"db.pool\":1}", server.get(target).body());
+        assertEquals("{\"db\":{\"pool\":1}}", server.get(target + "&as=tree").body());
+        assertEquals("{\"db.pool\":1}", server.get(target).body());
+    }
+
+    @Test
+    void aLongPollEndsWhenItsClientHangsUp() throws IOException {
+        String request =
+                "GET " + PROD + " HTTP/1.1\r\nHost: localhost\r\nPrefer: wait=300\r\n" + knowing(PROD) + "\r\n\r\n";
+        try (Socket socket = server.connect()) {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+
+            assertEquals(-1, socket.getInputStream().read());
+        }
+    }
+
+    @Test
+    void aLongPollEndsWhenTheNodeStops() {
+        assertEquals(304, pollDuring(PROD, server.http()::stopServing).status());
     }
 
     @Test
