@@ -2,7 +2,11 @@ package dev.parley.coordination.zookeeper.connection;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.curator.framework.CuratorFramework;
+import java.util.function.BooleanSupplier;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
+import org.apache.zookeeper.KeeperException.SessionExpiredException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +19,7 @@ public final class EnsembleAccess {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleAccess.class);
 
     private static final String ROOT = "/";
+    private static final int ANY_VERSION = -1;
 
     /** What each new server has, open for everybody. The root is the last to be closed, and tells that the others are. */
     private static final List<String> BUILT_IN = List.of("/zookeeper/quota", "/zookeeper", ROOT);
@@ -25,32 +30,43 @@ public final class EnsembleAccess {
      * Gives those who know the cluster's secret alone access to the built-in nodes and to those above the cluster's own. When older releases
      * have let other clusters in, all stays open, because their nodes could not start again. May be called any number of times.
      *
+     * @param triesAgain is asked after each loss of the connection, which is common while an ensemble forms
      * @return whether it is done; if not, the log says why
      */
-    public static boolean close(EnsembleConnection connection) {
-        CuratorFramework curator = connection.curator();
-        try {
-            List<ACL> root = curator.getACL().forPath(ROOT);
-            if (root.equals(connection.acl())) {
-                return true;
-            }
-            // Earlier releases closed the root without admitting the derived password.
-            boolean isClosed = connection.acl().containsAll(root);
-            for (String parent : above(connection.path(""))) {
-                if (!isClosed && curator.getChildren().forPath(parent).size() > 1) {
-                    return leftOpen("other clusters use the ZooKeeper servers of this one");
+    public static boolean close(EnsembleConnection connection, BooleanSupplier triesAgain) {
+        while (true) {
+            try {
+                return closeOnce(connection);
+            } catch (ConnectionLossException | SessionExpiredException lost) {
+                if (!triesAgain.getAsBoolean()) {
+                    return leftOpen(String.valueOf(lost));
                 }
+            } catch (KeeperException refused) { // the next start tries again
+                return leftOpen(String.valueOf(refused));
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                return false;
             }
-            for (String path : paths(connection)) {
-                curator.setACL().withACL(connection.acl()).forPath(path);
-            }
-            return true;
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            return false;
-        } catch (Exception failure) { // Curator does not say which, and the next start tries again
-            return leftOpen(String.valueOf(failure));
         }
+    }
+
+    private static boolean closeOnce(EnsembleConnection connection) throws KeeperException, InterruptedException {
+        ZooKeeper session = connection.handle();
+        List<ACL> root = session.getACL(ROOT, null);
+        if (root.equals(connection.acl())) {
+            return true;
+        }
+        // Earlier releases closed the root without admitting the derived password.
+        boolean isClosed = connection.acl().containsAll(root);
+        for (String parent : above(connection.path(""))) {
+            if (!isClosed && session.getChildren(parent, false).size() > 1) {
+                return leftOpen("other clusters use the ZooKeeper servers of this one");
+            }
+        }
+        for (String path : paths(connection)) {
+            session.setACL(path, connection.acl(), ANY_VERSION);
+        }
+        return true;
     }
 
     /** What {@link #close} closes. */

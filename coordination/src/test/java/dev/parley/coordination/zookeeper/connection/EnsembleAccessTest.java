@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
+import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.KeeperException.NodeExistsException;
@@ -25,6 +27,7 @@ class EnsembleAccessTest {
     @TempDir
     private Path directory;
 
+    private EmbeddedConfig config;
     private EmbeddedZooKeeper server;
     private EnsembleConnection connection;
     private EnsembleConnection stranger;
@@ -32,7 +35,9 @@ class EnsembleAccessTest {
     /** An ensemble as older releases left it: what is above the cluster's nodes is open. */
     @BeforeEach
     void open() throws Exception {
-        server = TestServers.startSingle(directory);
+        config = TestServers.single(directory)
+                .withClientPort(TestServers.freePorts(1).getFirst());
+        server = TestServers.start(config, true);
         connection = TestConnections.open(server.connectString());
         stranger = EnsembleConnection.open(
                 new Ensemble.External(server.connectString()),
@@ -59,8 +64,8 @@ class EnsembleAccessTest {
 
     @Test
     void onlyNodesOfTheClusterCreateAnythingAndOldOnesGoOn() throws Exception {
-        assertTrue(EnsembleAccess.close(connection));
-        assertTrue(EnsembleAccess.close(connection));
+        assertTrue(EnsembleAccess.close(connection, () -> true));
+        assertTrue(EnsembleAccess.close(connection, () -> true));
         List<String> paths = List.of("/x", "/parley/x", "/parley/test/x", "/zookeeper/x", "/zookeeper/quota/x");
         for (String path : paths) {
             assertThrows(NoAuthException.class, () -> create(stranger, path), path);
@@ -75,9 +80,24 @@ class EnsembleAccessTest {
     }
 
     @Test
+    void aLostConnectionDoesNotLeaveTheEnsembleOpen() throws Exception {
+        server.close();
+        var isDown = new AtomicBoolean(true);
+
+        assertTrue(EnsembleAccess.close(connection, () -> {
+            if (isDown.getAndSet(false)) {
+                server = TestServers.start(config, false);
+            }
+            return true;
+        }));
+
+        assertEquals(connection.acl(), connection.curator().getACL().forPath("/"));
+    }
+
+    @Test
     void guestsThatAreThereKeepTheirWayIn() throws Exception {
         client(stranger).create("/parley/guest", new byte[0], stranger.acl(), CreateMode.PERSISTENT);
-        assertFalse(EnsembleAccess.close(connection));
+        assertFalse(EnsembleAccess.close(connection, () -> true));
         assertThrows(NodeExistsException.class, () -> create(stranger, "/parley"));
         assertEquals(Ids.OPEN_ACL_UNSAFE, client(connection).getACL("/", null));
     }

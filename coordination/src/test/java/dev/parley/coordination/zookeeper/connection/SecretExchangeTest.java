@@ -53,7 +53,7 @@ final class SecretExchangeTest {
                     .multi(own.stream()
                             .map(path -> Op.create(path, new byte[0], old.acl(), CreateMode.PERSISTENT))
                             .toList());
-            assertTrue(EnsembleAccess.close(old));
+            assertTrue(EnsembleAccess.close(old, () -> true));
 
             assertTrue(SecretExchange.handOver(both, false));
             for (String path : own) {

@@ -108,7 +108,7 @@ final class ReplicaStart {
                 .addKeyValue("entry_bytes_max", entryBytesMax)
                 .log("following the log");
         if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded) {
-            EnsembleAccess.close(connection);
+            EnsembleAccess.close(connection, () -> runtime.stop().of(AGAIN_SOON));
         } else if (connection.sendsSecret()) {
             var migration = new PasswordMigration(connection, replica);
             Thread.ofVirtual().name("password-migration").start(() -> migration.run(runtime.stop()));
