@@ -8,12 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.http.etcd.message.PutRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.net.Socket;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
@@ -86,6 +90,54 @@ final class ClientEndPointTest {
             skipPast(GO_AWAY, frames);
             assertEquals(-1, frames.read());
         } finally {
+            server.stop();
+        }
+    }
+
+    @Test
+    void theSelectorDoesOtherWorkBeforeItHasReadAllCallsOfAFastGrpcClient() throws Exception {
+        int calls = 500;
+        var allSent = new CompletableFuture<Boolean>();
+        var handled = new AtomicInteger();
+        var handledBeforeOtherWork = new CompletableFuture<Integer>();
+        Server server = new Server();
+        var connector = new KeepAliveConnector(
+                server,
+                new Strangers(System::nanoTime, () -> false),
+                new GrpcConnections(new HttpConfiguration(), "h2c"));
+        connector.setHost("127.0.0.1");
+        server.addConnector(connector);
+        server.setHandler(new Handler.Abstract.NonBlocking() {
+            @Override
+            public boolean handle(Request request, Response response, Callback answer) {
+                if (handled.incrementAndGet() == 1) {
+                    allSent.join(); // from now on, a read always finds input until the last call
+                    ClientEndPoint.of(request)
+                            .orElseThrow()
+                            .runOnSelector(() -> handledBeforeOtherWork.complete(handled.get()));
+                }
+                return true;
+            }
+        });
+        server.start();
+        try (Socket socket = new Socket("127.0.0.1", connector.getLocalPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(GrpcClient.rawPreface(65_535));
+            var frames = new DataInputStream(socket.getInputStream());
+            skipPast(SETTINGS, frames);
+            skipPast(SETTINGS, frames);
+            var burst = new ByteArrayOutputStream();
+            for (int call = 0; call < calls; call++) {
+                burst.writeBytes(
+                        GrpcClient.rawStream(2 * call + 1, "/etcdserverpb.KV/Put", PutRequest.getDefaultInstance()));
+            }
+            socket.getOutputStream().write(burst.toByteArray());
+            allSent.complete(true);
+
+            int before = handledBeforeOtherWork.get(60, SECONDS);
+            assertTrue(before < calls, "the selector did nothing else during all " + before + " calls");
+        } finally {
+            allSent.complete(false);
             server.stop();
         }
     }
