@@ -197,6 +197,16 @@
                     <exclude>META-INF/versions/*/org/bouncycastle/jce/provider/**</exclude>
                   </excludes>
                 </filter>
+                <!--
+                  MapDB only needs this library's Java code. With a native library in the jar, every start of a node would leave a copy of it in
+                  the temporary directory.
+                -->
+                <filter>
+                  <artifact>at.yawk.lz4:lz4-java</artifact>
+                  <excludes>
+                    <exclude>net/jpountz/util/*/*/liblz4-java.*</exclude>
+                  </excludes>
+                </filter>
                 <!-- The console serves the build for browsers; this is the one for Node.js. -->
                 <filter>
                   <artifact>org.webjars.npm:yaml</artifact>
