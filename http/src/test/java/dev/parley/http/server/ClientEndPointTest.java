@@ -111,7 +111,8 @@ final class ClientEndPointTest {
             @Override
             public boolean handle(Request request, Response response, Callback answer) {
                 if (handled.incrementAndGet() == 1) {
-                    allSent.join(); // from now on, a read always finds input until the last call
+                    // From then on, a read always finds input until the last call.
+                    allSent.completeOnTimeout(false, 60, SECONDS).join();
                     ClientEndPoint.of(request)
                             .orElseThrow()
                             .runOnSelector(() -> handledBeforeOtherWork.complete(handled.get()));
