@@ -19,11 +19,18 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
 
     /** @param protocol {@code h2c} for those that just begin with it, {@code h2} for those that negotiate it with TLS */
     GrpcConnections(HttpConfiguration config, String protocol) {
-        super(config, protocol);
+        super(withoutDate(config), protocol);
         setMaxConcurrentStreams(STREAMS_MAX);
         setRateControlFactory(new WindowRateControl.Factory(EVENTS_PER_SECOND_MAX));
         setFlowControlStrategyFactory(SendWindows::new);
         setStreamIdleTimeout(-1); // with 0 that of the connection holds
+    }
+
+    /** No client of gRPC reads the header {@code Date}, which etcd does not send either. Encoding it slows small reads down. */
+    private static HttpConfiguration withoutDate(HttpConfiguration shared) {
+        var own = new HttpConfiguration(shared);
+        own.setSendDateHeader(false);
+        return own;
     }
 
     /** Whatever cipher TLS allows. */
