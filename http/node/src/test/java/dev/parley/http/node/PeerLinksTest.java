@@ -41,7 +41,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.eclipse.jetty.util.thread.Invocable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,7 @@ class PeerLinksTest {
         final ParleyHttp http;
         final Chat room;
         final List<Integer> sizes = new CopyOnWriteArrayList<>();
+        final Set<Integer> sizesReadOnSelector = ConcurrentHashMap.newKeySet();
 
         LinkedNode(String name, int port, String secret, Path chat) {
             transport = new PeerTransport(secret, PeerHttp.PLAIN, () -> false);
@@ -122,6 +125,9 @@ class PeerLinksTest {
 
         @Override
         public void received(PeerIdentity from, Bytes message) {
+            if (Invocable.isNonBlockingInvocation()) {
+                sizesReadOnSelector.add(message.size());
+            }
             sizes.add(message.size());
         }
 
@@ -146,6 +152,24 @@ class PeerLinksTest {
     @AfterEach
     void close() {
         nodes.forEach(LinkedNode::close);
+    }
+
+    /** Linearizable reads wait for the control lane, while a service on the data lane may wait for the disk. */
+    @Test
+    void onlyTheControlLaneIsReadOnTheSelector() {
+        LinkedNode first = open("n1", 0, "the-secret-of-all");
+        LinkedNode second = open("n2", 0, "the-secret-of-all");
+        List<PeerAddress> members = List.of(first.address(), second.address());
+        first.mesh.members(members);
+        second.mesh.members(members);
+
+        // Jetty reads what arrives right after a handshake on the thread of that handshake, so one message would not be
+        // enough.
+        await().until(() ->
+                first.mesh.send("n2", 9, Priority.CONTROL, Bytes.EMPTY) && second.sizesReadOnSelector.contains(0));
+        await().until(() -> first.mesh.send("n2", 9, Priority.BULK, Bytes.utf8("x")) && second.sizes.contains(1));
+
+        assertEquals(Set.of(0), second.sizesReadOnSelector);
     }
 
     /** After a failure the links come back without a restart of those that lived. */

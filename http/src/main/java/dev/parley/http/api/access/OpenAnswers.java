@@ -107,6 +107,11 @@ final class OpenAnswers {
         }
 
         @Override
+        public boolean neverBlocks() {
+            return handler.neverBlocks();
+        }
+
+        @Override
         public void opened(WebSocketSession session) {
             forget = add(caller, () -> session.close(WebSocketClosing.POLICY, "a right was withdrawn"));
             handler.opened(session);
