@@ -23,6 +23,9 @@ import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpHeaderValue;
 import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.ByteBufferPool;
+import org.eclipse.jetty.io.RetainableByteBuffer;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -151,6 +154,7 @@ public final class OutgoingPost implements AutoCloseable {
         http.setIdleTimeout(0); // the caller's timeout covers the whole request
         http.setDestinationIdleTimeout(FORGET_HOST_AFTER.toMillis());
         http.setFollowRedirects(false);
+        giveEachResponseItsOwnBuffer(http);
         http.setHttpCookieStore(new HttpCookieStore.Empty());
         http.setUserAgentField(new HttpField(HttpHeader.USER_AGENT, "Parley"));
         http.setHttpCompliance(HttpCompliance.RFC2616_LEGACY); // receivers are often small scripts
@@ -162,6 +166,20 @@ public final class OutgoingPost implements AutoCloseable {
         http.getProtocolHandlers().remove(ProxyAuthenticationProtocolHandler.NAME);
         http.getContentDecoderFactories().clear();
         return http;
+    }
+
+    /**
+     * When a response fails, Jetty 12.1 clears its buffer after it has returned the buffer to the pool, and can thereby erase the response to
+     * another request. So responses are read into heap buffers that are not reused. Only direct buffers, which are costly, stay pooled.
+     */
+    private static void giveEachResponseItsOwnBuffer(HttpClient http) {
+        http.setUseInputDirectByteBuffers(false);
+        http.setByteBufferPool(new ByteBufferPool.Wrapper(new ArrayByteBufferPool()) {
+            @Override
+            public RetainableByteBuffer.Mutable acquire(int size, boolean direct) {
+                return direct ? super.acquire(size, true) : NON_POOLING.acquire(size, false);
+            }
+        });
     }
 
     @Override
