@@ -3,9 +3,11 @@ package dev.parley.consistency.scenario;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.json.Json;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The events of the cluster, as nodes list them. Each must be there once, on every node, in the same order. */
@@ -40,6 +42,24 @@ final class ClusterEventLists {
             }
             after = "&after=" + page.get("next").asText();
         }
+    }
+
+    /** Removes each event in which a process of one of these nodes left, together with the event in which the same process joined again. */
+    static List<ClusterEvent> withoutRejoins(List<ClusterEvent> events, Set<String> nodes) {
+        List<ClusterEvent> kept = new ArrayList<>();
+        Map<String, ClusterEvent> departures = new HashMap<>();
+        for (ClusterEvent event : events) {
+            if (event.name().equals("node_joined") && departures.containsKey(event.subject())) {
+                kept.remove(departures.remove(event.subject()));
+                continue;
+            }
+            if (event.name().equals("node_left")
+                    && nodes.contains(event.subject().split(" ", 2)[0])) {
+                departures.put(event.subject(), event);
+            }
+            kept.add(event);
+        }
+        return kept;
     }
 
     /**

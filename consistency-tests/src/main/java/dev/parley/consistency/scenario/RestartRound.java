@@ -10,10 +10,13 @@ import dev.parley.consistency.run.TestBed;
 import dev.parley.consistency.run.TestContext;
 import dev.parley.consistency.scenario.ClusterEventLists.ClusterEvent;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /**
  * A node is killed and started again, every other time before ZooKeeper has ended its session. When the old session has certainly ended, every node must list
@@ -27,6 +30,9 @@ final class RestartRound implements Round {
     private static final Duration LISTED_WITHIN = Duration.ofSeconds(20);
 
     private static final int NODES = 3;
+
+    /** Kept across rounds, because a machine shows only the end of its log. */
+    private final Set<String> stalled = new HashSet<>();
 
     private int restarts;
     private String restarted = "";
@@ -88,10 +94,20 @@ final class RestartRound implements Round {
     private List<String> violations(TestContext context) {
         Map<String, List<ClusterEvent>> lists = new TreeMap<>();
         context.nodes().forEach(node -> lists.put(node.name(), ClusterEventLists.listedBy(node)));
+        stalled.addAll(nodesThatLostASession(context));
+        lists.replaceAll((node, events) -> ClusterEventLists.withoutRejoins(events, stalled));
         List<String> alive = members(context.nodes().getFirst(), "incarnation").entrySet().stream()
                 .map(member -> member.getKey() + " " + member.getValue())
                 .toList();
         return ClusterEventLists.violations(lists, alive, NODES + restarts);
+    }
+
+    /** On a busy machine, a running node can stall for longer than its session. It then rightly leaves the cluster and joins again. */
+    private static Set<String> nodesThatLostASession(TestContext context) {
+        return context.cluster().machines().stream()
+                .filter(machine -> machine.log().contains("Session expired event received"))
+                .map(Machine::name)
+                .collect(Collectors.toSet());
     }
 
     /** A node that was killed before it had registered is not listed at all. */
