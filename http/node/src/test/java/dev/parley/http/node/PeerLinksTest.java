@@ -163,8 +163,7 @@ class PeerLinksTest {
         first.mesh.members(members);
         second.mesh.members(members);
 
-        // Jetty reads what arrives right after a handshake on the thread of that handshake, so one message would not be
-        // enough.
+        // The handshake's thread may read the first messages, so the test keeps sending until the selector reads one.
         await().until(() ->
                 first.mesh.send("n2", 9, Priority.CONTROL, Bytes.EMPTY) && second.sizesReadOnSelector.contains(0));
         await().until(() -> first.mesh.send("n2", 9, Priority.BULK, Bytes.utf8("x")) && second.sizes.contains(1));

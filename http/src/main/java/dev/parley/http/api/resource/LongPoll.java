@@ -28,7 +28,7 @@ public final class LongPoll {
     /** How often a wait checks whether the node stops or the client is gone. */
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
-    /** Lets the polls of a fleet keep one copy of their ranges. */
+    /** Thousands of clients poll the same key ranges. Interning lets them share one copy of those ranges while they wait. */
     private static final Interner<SharedWaits.Subject> SUBJECTS = Interners.newWeakInterner();
 
     private final Replica replica;
