@@ -62,8 +62,8 @@
     <tomlj.version>2.2.0</tomlj.version>
     <!-- ConsoleFile names this version, too. -->
     <yaml-js.version>2.3.1</yaml-js.version>
-    <!-- 3.9.3 loses data; the parent POM of 3.9.6 is missing from Maven Central. -->
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <!-- 3.9.3 loses data, and 3.9.5 checks no ACL for the request deleteContainer. -->
+    <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- Tests that need more than a JDK, or that take long, run in the profile "extended". -->
     <test.tags/>
