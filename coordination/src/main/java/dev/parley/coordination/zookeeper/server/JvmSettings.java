@@ -55,6 +55,11 @@ public final class JvmSettings {
             Map.entry("zookeeper.fastleader.maxNotificationInterval", "1000"),
             // A member whose host is gone answers nothing at all, and an election waits for that one after the other.
             Map.entry("zookeeper.cnxTimeout", "1000"),
+            // Closing a TLS socket waits for a blocked write, which lasts for as long as the peer is silent. The
+            // threads that notice the silence and then vote must therefore neither write to that socket nor close it.
+            Map.entry("zookeeper.learner.asyncSending", "true"),
+            Map.entry("zookeeper.learner.closeSocketAsync", "true"),
+            Map.entry("zookeeper.leader.closeSocketAsync", "true"),
             // Without end: the name of a new pod comes to DNS some time after the pod.
             Map.entry("zookeeper.electionPortBindRetry", "0"),
             Map.entry("zookeeper.jmx.log4j.disable", "true"));
