@@ -29,12 +29,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Whether values of the configuration may be: by the JSON Schemas (draft 2020-12 unless they say otherwise) attached to
  * prefixes of their paths, and by the validators installed. Schemas refer to nothing outside themselves. Any thread.
+ *
+ * <p>Whether an opened secret passes a rule reveals something about the secret: with {@code uniqueItems}, for example, whether it equals a
+ * guess. Rules therefore see a secret only if the recipient of the result may open it.
  */
 public final class ConfigChecker {
     private static final int COMPILED_MAX = 1_000;
@@ -80,13 +85,18 @@ public final class ConfigChecker {
         return new ConfigChecker(List.copyOf(validators), keys);
     }
 
-    /** What is wrong with the changes, by the schemas as of a revision; at most a hundred faults. */
-    public List<Fault> faults(MapView view, long revision, List<ConfigChange> changes) {
+    /**
+     * What is wrong with the changes, by the schemas as of a revision; at most a hundred faults.
+     *
+     * @param mayOpen whether the recipient of the result may open the secrets of a layer
+     */
+    public List<Fault> faults(MapView view, long revision, List<ConfigChange> changes, Predicate<String> mayOpen) {
         List<Schema> attached = ConfigSchemas.all(view, revision);
         List<Fault> faults = new ArrayList<>();
         for (ConfigChange change : changes) {
             change.json()
-                    .ifPresent(json -> faults.addAll(check(change.path(), json, value -> faults(attached, value))));
+                    .ifPresent(json ->
+                            faults.addAll(check(change.path(), json, mayOpen, value -> faults(attached, value))));
         }
         return List.copyOf(faults.subList(0, Math.min(faults.size(), FAULTS_MAX)));
     }
@@ -94,18 +104,22 @@ public final class ConfigChecker {
     /**
      * A value to check.
      *
-     * @param hasSecrets whether it contains opened secrets. The messages of schemas and validators may quote the value, and votes are stored
+     * @param hasSecrets whether it contains secrets. The messages of schemas and validators may quote the value, and votes are stored
      *     in the log, so the faults of such a value only name the rule
+     * @param isSealed whether {@code json} has the secrets in their sealed form
      */
-    private record Checked(Key path, Bytes json, boolean hasSecrets) {}
+    private record Checked(Key path, Bytes json, boolean hasSecrets, boolean isSealed) {}
 
-    /** Opens the secrets of a value and applies the rules to the result. A secret that cannot be opened is a fault. */
-    private List<Fault> check(Key path, Bytes json, Function<Checked, List<Fault>> rules) {
+    /** Applies the rules to a value. A secret that this node cannot open is always a fault, which reveals nothing about its content. */
+    private List<Fault> check(Key path, Bytes json, Predicate<String> mayOpen, Function<Checked, List<Fault>> rules) {
         if (!SealedText.occursIn(json)) {
-            return rules.apply(new Checked(path, json, false));
+            return rules.apply(new Checked(path, json, false, false));
         }
         try {
-            return rules.apply(new Checked(path, keys.open(path.toString(), json), true));
+            Bytes opened = keys.open(path.toString(), json);
+            boolean staysSealed =
+                    SealedText.layerOf(path.toString()).filter(mayOpen).isEmpty();
+            return rules.apply(new Checked(path, staysSealed ? json : opened, true, staysSealed));
         } catch (SealingFailure failure) {
             return List.of(new Fault(path, failure.sentence()));
         }
@@ -117,6 +131,9 @@ public final class ConfigChecker {
                 .filter(schema ->
                         value.path().bytes().startsWith(schema.prefix().bytes()))
                 .forEach(schema -> faults.addAll(faultsBy(schema.json(), value)));
+        if (value.isSealed()) {
+            return faults; // A validator would mistake the sealed text for the secret.
+        }
         for (ConfigValidator validator : validators) {
             reason(validator, value.path(), value.json())
                     .map(rule -> value.hasSecrets()
@@ -136,8 +153,8 @@ public final class ConfigChecker {
     }
 
     /** What is wrong with a value by one schema. */
-    public List<Fault> faultsBy(Bytes schema, Key path, Bytes json) {
-        return check(path, json, value -> faultsBy(schema, value));
+    public List<Fault> faultsBy(Bytes schema, Key path, Bytes json, Predicate<String> mayOpen) {
+        return check(path, json, mayOpen, value -> faultsBy(schema, value));
     }
 
     /** The size of the texts of all schemas that are kept in compiled form. */
@@ -155,16 +172,17 @@ public final class ConfigChecker {
             if (!compiled.containsKey(schema) && !hasRoomFor(schema)) {
                 compiled.clear();
             }
-            return compiled
-                    .computeIfAbsent(schema, text -> schemas.getSchema(text.utf8(), SETTINGS))
-                    .validate(value.json().utf8(), InputFormat.JSON)
+            Set<ValidationMessage> violations = compiled.computeIfAbsent(
+                            schema, text -> schemas.getSchema(text.utf8(), SETTINGS))
+                    .validate(value.json().utf8(), InputFormat.JSON);
+            return (value.isSealed() ? SealedViolations.decidable(violations) : violations)
                     .stream()
-                    .map(broken -> value.hasSecrets()
-                            ? "The sealed value breaks the schema's rule " + broken.getType() + " at "
-                                    + broken.getInstanceLocation() + "."
-                            : broken.getMessage())
-                    .map(rule -> new Fault(path, rule))
-                    .toList();
+                            .map(broken -> value.hasSecrets()
+                                    ? "The sealed value breaks the schema's rule " + broken.getType() + " at "
+                                            + broken.getInstanceLocation() + "."
+                                    : broken.getMessage())
+                            .map(rule -> new Fault(path, rule))
+                            .toList();
         } catch (RuntimeException unusable) {
             String why = value.hasSecrets() ? " on the sealed value" : ": " + reason(unusable);
             return List.of(new Fault(path, "The schema cannot be used" + why + "."));

@@ -35,6 +35,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The proposer's side of a change of the configuration: checks it, proposes it, waits for the votes, and asks the members who has
@@ -168,11 +169,11 @@ public final class ConfigProposer {
     }
 
     /** What this node has against the changes, before anybody is asked to vote; empty when it would vote for them. */
-    public List<ConfigChecker.Fault> check(List<ConfigChange> changes) {
+    public List<ConfigChecker.Fault> check(List<ConfigChange> changes, Predicate<String> mayOpen) {
         return replica.view()
                 .map(newest -> {
                     try (StateView view = newest) {
-                        return checker.faults(view, view.position().revision(), changes);
+                        return checker.faults(view, view.position().revision(), changes, mayOpen);
                     }
                 })
                 .orElse(List.of()); // without a state nobody can vote here either

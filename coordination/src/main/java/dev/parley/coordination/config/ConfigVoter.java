@@ -129,7 +129,8 @@ public final class ConfigVoter implements AutoCloseable {
     }
 
     private void vote(StateView view, ConfigProposal proposal) {
-        List<Fault> faults = judge.faults(view, view.position().revision(), proposal.changes());
+        // Users without access to secrets can see votes, so only the proposer checks the content of a secret.
+        List<Fault> faults = judge.faults(view, view.position().revision(), proposal.changes(), layer -> false);
         String reason = faults.stream()
                 .map(fault -> fault.path() + ": " + fault.rule())
                 .distinct()

@@ -20,7 +20,7 @@ final class ConfigCheckerTest {
     private final ConfigChecker judge = ConfigChecker.with(List.of(), SealingKeys.NONE);
 
     private List<String> rules(String schema, String json) {
-        return judge.faultsBy(Bytes.utf8(schema), PATH, Bytes.utf8(json)).stream()
+        return judge.faultsBy(Bytes.utf8(schema), PATH, Bytes.utf8(json), layer -> true).stream()
                 .map(ConfigChecker.Fault::rule)
                 .toList();
     }

@@ -3,6 +3,7 @@ package dev.parley.http.api.config;
 import dev.parley.coordination.config.ConfigChecker.Fault;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
+import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.resource.ApiRequest;
@@ -23,6 +24,7 @@ import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.ConfigProposal;
@@ -31,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Changes of the configuration that a request asks for: proposes them and says as a problem why they are not, or may not be, in force.
@@ -54,7 +57,13 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
     Agreed agree(ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
         long start = nanos.getAsLong();
         requireRights(request.caller(), Verb.WRITE, change);
-        requireValid(change);
+        if (change.changes().stream().flatMap(wanted -> wanted.json().stream()).anyMatch(SealedText::occursIn)) {
+            // The voters do not check the content of secrets, so this node must know the newest schemas.
+            new ReadLevel(false, 0, Optional.empty(), change.timeout())
+                    .open(request.replica())
+                    .close();
+        }
+        requireValid(request.caller(), change);
         var submission = headers.submission(change.command(), request, content);
         ConfigProposer.Proposed proposed = proposer.on(request.replica()).propose(submission, change, start);
         if (proposed.agreement() instanceof Agreement.Committed committed) {
@@ -71,7 +80,7 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
             if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
                 throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
             }
-            requireValid(change);
+            requireValid(request.caller(), change);
             if (change.refusal(read.view(), read.revision()).orElse(null) instanceof Outcome.Refused why) {
                 throw Outcomes.problem(why, read.revision(), asked(request.caller(), change.command()));
             }
@@ -89,8 +98,13 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
                 .forEach(range -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, range)));
     }
 
-    private void requireValid(ConfigProposer.Request change) {
-        List<Fault> faults = proposer.check(change.changes());
+    /** Tests whether the caller may open the secrets of a layer. */
+    static Predicate<String> mayOpen(Caller caller) {
+        return layer -> caller.may(Need.of(Verb.READ, AccessKind.SECRET, KeyRange.prefix(Bytes.utf8(layer))));
+    }
+
+    private void requireValid(Caller caller, ConfigProposer.Request change) {
+        List<Fault> faults = proposer.check(change.changes(), mayOpen(caller));
         if (!faults.isEmpty()) {
             throw rejected(faults);
         }

@@ -150,7 +150,8 @@ public final class ConfigSchemaResource implements Resource {
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             List<Key> violating = new ArrayList<>();
             read.scan(Keyspace.CONFIG, KeyRange.prefix(prefix.bytes()), false, (path, live) -> {
-                if (!judge.faultsBy(schema, path, ConfigEntry.of(live).json()).isEmpty()) {
+                if (!judge.faultsBy(schema, path, ConfigEntry.of(live).json(), ConfigChanges.mayOpen(request.caller()))
+                        .isEmpty()) {
                     violating.add(path);
                 }
                 return violating.size() < PATHS_TOLD_MAX;

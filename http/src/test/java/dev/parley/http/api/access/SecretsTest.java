@@ -125,6 +125,53 @@ class SecretsTest {
     }
 
     @Test
+    void validationConfirmsAGuessOnlyToThoseWhoMayOpenTheSecret() {
+        try (var enforced = new EnforcedServer()) {
+            String stored = store(enforced.server(), enforced.root());
+            enforced.done("PUT /v1/config-schemas/orders/prod/list {\"uniqueItems\":true}");
+            String pipeline = enforced.user(
+                    "pipeline", "read config *", "write config *", "manage config *", "read secret orders/dev/*");
+            String owner = enforced.user(
+                    "owner", "read config *", "write config *", "manage config *", "read secret orders/prod/*");
+            String guess = "[" + stored + ",\"" + SECRET + "\"]";
+            String changes = "{\"changes\":[{\"path\":\"orders/prod/list\",\"value\":" + guess + "}]";
+            String stages = ",\"stages\":[{\"percent\":50,\"for\":\"1h\"}]}";
+            for (String request : List.of(
+                    "POST /v1/config-releases?dry_run=true " + changes + "}",
+                    "POST /v1/config-rollouts?dry_run=true " + changes + stages,
+                    "POST /v1/config-rollouts " + changes.replace("/list", "/list2") + stages,
+                    "POST /v1/config-releases " + changes + "}",
+                    "PUT /v1/config/orders/prod/list3 " + guess,
+                    "PUT /v1/config-schemas/orders/prod/db/ {\"pattern\":\"^wrong\"}")) {
+                assertRefused(request.contains("schemas") ? 409 : 422, enforced.send(request, owner));
+                HttpReply accepted = enforced.send(request, pipeline);
+                assertEquals(2, accepted.status() / 100, accepted::toString);
+            }
+        }
+    }
+
+    @Test
+    void schemasStillCheckEverythingAroundASecretThatStaysSealed() {
+        try (var enforced = new EnforcedServer()) {
+            String stored = store(enforced.server(), enforced.root());
+            enforced.done("PUT /v1/config-schemas/orders/prod/mail " + """
+                    {"required":["password"],"properties":{"port":{"type":"integer"},"mode":{"enum":["tls"]},\
+                    "password":{"oneOf":[{"type":"null"},{"type":"string","maxLength":30}]}}}""");
+            String pipeline = enforced.user("pipeline", "write config *");
+            String put = "PUT /v1/config/orders/prod/mail ";
+            for (String invalid : List.of(
+                    "{'other':S}", "{'password':[S]}", "{'password':S,'port':S}", "{'password':S,'mode':'x'}")) {
+                assertRefused(
+                        422, enforced.send(put + invalid.replace('\'', '"').replace("S", stored), pipeline));
+            }
+            assertEquals(
+                    201,
+                    enforced.send(put + "{\"password\":" + stored + "}", pipeline)
+                            .status());
+        }
+    }
+
+    @Test
     void aNodeWithoutTheKeyGivesNoPartialResponse() {
         try (TestServer server = EnforcedServer.leading(TestServer.start());
                 TestServer keyless = TestServer.start(server.node().replica(), SealingKeys.NONE)) {
