@@ -34,7 +34,8 @@ final class ReleasedApiTest {
     private static final Path REFERENCE = Path.of("../..", "docs", "reference");
 
     /** Each folder is replayed on a node of its own, because its last story drains the node. */
-    private static final List<Path> FOLDERS = List.of(STORIES, STORIES.resolve("7c754ca1"));
+    private static final List<Path> FOLDERS =
+            List.of(STORIES, STORIES.resolve("7c754ca1"), STORIES.resolve("cdb01ceb"));
 
     /** An operation in the OpenAPI description. */
     private static final Pattern OPERATION = Pattern.compile("(?m)^  ([A-Z]+ /\\S*):$");
@@ -42,7 +43,7 @@ final class ReleasedApiTest {
     /** How the reference names a request. */
     private static final Pattern REQUEST = Pattern.compile("`((?:GET|PUT|POST|DELETE|PATCH) /[^` ?]*)[^`]*`");
 
-    /** A runnable jar, whose answers replace those in the stories before they are replayed. */
+    /** A runnable jar, whose answers replace those in the stories of the newest folder before they are replayed. */
     private static final String RECORD = System.getProperty("released.api.record", "");
 
     private static final List<String> DIFFERENCES = new ArrayList<>();
@@ -52,7 +53,7 @@ final class ReleasedApiTest {
     @BeforeAll
     static void replay(@TempDir Path directory) throws IOException {
         for (Path folder : FOLDERS) {
-            if (!RECORD.isEmpty()) {
+            if (!RECORD.isEmpty() && folder.equals(FOLDERS.getLast())) {
                 List<String> released = ReleasedApiNode.jar(Path.of(RECORD));
                 record(answers(released, folder, directory), answers(released, folder, directory));
             }
@@ -69,7 +70,7 @@ final class ReleasedApiTest {
     @Test
     void everyReleasedOperationIsInAStory() throws IOException {
         Set<String> released = OPERATION
-                .matcher(ReleasedDataFixture.of("7c754ca1").resource("openapi/operations.yaml"))
+                .matcher(ReleasedDataFixture.of("cdb01ceb").resource("openapi/operations.yaml"))
                 .results()
                 .map(operation -> operation.group(1))
                 .collect(Collectors.toSet());

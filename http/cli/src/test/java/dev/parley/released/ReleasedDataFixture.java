@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Named;
 /** The files that a released build wrote; README.md beside them says what each is. */
 record ReleasedDataFixture(Path folder) {
     static Stream<Named<ReleasedDataFixture>> all() {
-        return Stream.of("e7c9db6", "7c754ca1").map(release -> Named.of(release, of(release)));
+        return Stream.of("e7c9db6", "7c754ca1", "cdb01ceb").map(release -> Named.of(release, of(release)));
     }
 
     static ReleasedDataFixture of(String release) {
@@ -67,6 +67,13 @@ record ReleasedDataFixture(Path folder) {
     /** Whether the release had users and roll-outs; the first one had neither. */
     boolean hasUsersAndRollouts() {
         return !folder.endsWith("e7c9db6");
+    }
+
+    /** Adds the key of the fixture's secrets to a node's arguments, if the release had secrets. */
+    String[] withSealingKey(String... arguments) {
+        Stream<String> key =
+                Stream.of(folder.resolve("config.key")).filter(Files::exists).map(file -> "--config.key-file=" + file);
+        return Stream.concat(Stream.of(arguments), key).toArray(String[]::new);
     }
 
     /** Puts a copy of the data directory of a lone node there. */

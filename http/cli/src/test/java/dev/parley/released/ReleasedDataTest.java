@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a released build wrote to disk is opened by today's, and all of it is there. */
 @Tag("extended")
@@ -23,8 +24,9 @@ final class ReleasedDataTest {
         return ReleasedDataNode.start(ReleasedDataNode.today(), port, directory.resolve("printed"), arguments);
     }
 
-    private ReleasedDataNode dev(Path data) {
-        return parley("dev", "--port", Integer.toString(port), "--data", data.toString(), "--logging.file=-");
+    private ReleasedDataNode dev(ReleasedDataFixture release, Path data) {
+        return parley(release.withSealingKey(
+                "dev", "--port", Integer.toString(port), "--data", data.toString(), "--logging.file=-"));
     }
 
     /** The node was killed while part of its state was in ZooKeeper's log alone. */
@@ -33,7 +35,7 @@ final class ReleasedDataTest {
     void theDataDirectoryOfALoneNodeIsOpenedWhole(ReleasedDataFixture release) {
         Path data = directory.resolve("data");
         release.unpackData(data);
-        try (ReleasedDataNode process = dev(data)) {
+        try (ReleasedDataNode process = dev(release, data)) {
             ReleasedDataClient node = process.ready();
             isAllThere(release.dataAnswers(), node);
             if (release.hasUsersAndRollouts()) {
@@ -54,7 +56,7 @@ final class ReleasedDataTest {
         try (ReleasedDataNode restore = parley("restore", backup.toString(), "--data", data.toString())) {
             restore.succeed();
         }
-        try (ReleasedDataNode process = dev(data)) {
+        try (ReleasedDataNode process = dev(release, data)) {
             ReleasedDataClient node = process.ready();
             isAllThere(release.restoredAnswers(), node);
             if (release.hasUsersAndRollouts()) {
@@ -64,8 +66,23 @@ final class ReleasedDataTest {
     }
 
     @Test
-    void anEncryptedBackupIsRestored() {
-        Path folder = ReleasedDataFixture.of("7c754ca1").folder();
+    void aContinuousBackupIsRestoredWithItsLogEntries() {
+        ReleasedDataFixture release = ReleasedDataFixture.of("cdb01ceb");
+        Path data = directory.resolve("data");
+        try (ReleasedDataNode restore =
+                parley("restore", release.folder().resolve("continuous").toString(), "--data=" + data)) {
+            restore.succeed();
+        }
+        try (ReleasedDataNode process = dev(release, data)) {
+            assertEquals(
+                    "turquoise", process.ready().send("GET", "/v1/kv/colour").body());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7c754ca1", "cdb01ceb"})
+    void anEncryptedBackupIsRestored(String release) {
+        Path folder = ReleasedDataFixture.of(release).folder();
         try (ReleasedDataNode restore = parley(
                 "restore",
                 folder.resolve("encrypted.backup").toString(),

@@ -79,15 +79,16 @@ final class ReleasedDataUpgradeTest {
                 classPath,
                 port + node - 1,
                 directory.resolve("n" + node + ".out"),
-                "node",
-                "--node.id=n" + node,
-                "--cluster.id=upgraded",
-                "--cluster.secret-file=" + directory.resolve("secret"),
-                "--http.port=" + (port + node - 1),
-                "--data.directory=" + directory.resolve("n" + node),
-                "--logging.file=-",
-                "--zookeeper.embedded.server-id=" + node,
-                "--zookeeper.embedded.peers=" + peers);
+                release.withSealingKey(
+                        "node",
+                        "--node.id=n" + node,
+                        "--cluster.id=upgraded",
+                        "--cluster.secret-file=" + directory.resolve("secret"),
+                        "--http.port=" + (port + node - 1),
+                        "--data.directory=" + directory.resolve("n" + node),
+                        "--logging.file=-",
+                        "--zookeeper.embedded.server-id=" + node,
+                        "--zookeeper.embedded.peers=" + peers));
     }
 
     /** The backup of the release, restored by the release itself into the directory of the first node. */
