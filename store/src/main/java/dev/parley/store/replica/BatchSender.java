@@ -12,18 +12,26 @@ final class BatchSender {
     /** After so many commands the owner looks whether they fill a batch. */
     static final int COMMANDS_AWAITED_MAX = 64;
 
+    /** A log that never answers sooner than this is distant, so that waiting for its answers would add to the latency of writes. */
+    private static final long DISTANT_NANOS = 8_000_000;
+
+    /** The longest time for which commands are collected for a distant log. */
+    private static final long OVERDUE_NANOS = 5_000_000;
+
     private final ProposeQueue queue;
     private final Pipeline pipeline;
     private final ReadBarriers barriers;
+    private final LogLatency latency;
     private final int batchBytesMax;
     private final Rhythm rhythm = new Rhythm();
     private boolean barrierWanted;
     private int padding;
 
-    BatchSender(ProposeQueue queue, Pipeline pipeline, ReadBarriers barriers, int batchBytesMax) {
+    BatchSender(ProposeQueue queue, Pipeline pipeline, ReadBarriers barriers, LogLatency latency, int batchBytesMax) {
         this.queue = queue;
         this.pipeline = pipeline;
         this.barriers = barriers;
+        this.latency = latency;
         this.batchBytesMax = batchBytesMax;
     }
 
@@ -95,9 +103,19 @@ final class BatchSender {
     }
 
     private boolean isBatchDue(long nowNanos) {
+        if (nowNanos >= overdueNanos()) {
+            return true;
+        }
         boolean full = queue.fillsBatch(batchBytesMax);
         return pipeline.hasRoomForBatch(queue.size(), full)
                 && (full || rhythm.permitsAnother(pipeline.submissionsUnresolved() + queue.size(), nowNanos));
+    }
+
+    /** From when a batch of any size follows those that are under way to a distant log; never for a log that is near. */
+    private long overdueNanos() {
+        return latency.shortestNanos() >= DISTANT_NANOS && pipeline.hasRoomForOverdueBatch()
+                ? rhythm.sentNanos + OVERDUE_NANOS
+                : Long.MAX_VALUE;
     }
 
     private void send(long nowNanos, long wallMillis) {
@@ -112,13 +130,18 @@ final class BatchSender {
 
     /** When {@link #sendWhatIsDue} has something to send although nothing happened, as far as that is known. */
     long dueNanos(long nowNanos) {
-        return waiting() == 0 ? Long.MAX_VALUE : rhythm.dueNanos(nowNanos);
+        long due = waiting() == 0 ? Long.MAX_VALUE : rhythm.dueNanos(nowNanos);
+        long overdue = overdueNanos();
+        return !queue.isEmpty() && overdue > nowNanos ? Math.min(due, overdue) : due;
     }
 
     /** How many more commands, from 1, would have {@link #sendWhatIsDue} send something before it is due, or the log has answered. */
     int commandsAwaited(long nowNanos) {
         if (!pipeline.hasUnresolved()) {
             return Math.clamp(rhythm.missing(waiting(), nowNanos), 1, COMMANDS_AWAITED_MAX);
+        }
+        if (queue.isEmpty() && overdueNanos() != Long.MAX_VALUE) {
+            return 1;
         }
         int missing = pipeline.submissionsUnresolved() - queue.size();
         boolean isHeldBack = missing <= 0 && !queue.isEmpty();

@@ -35,6 +35,9 @@ import java.util.UUID;
  * another writer.
  */
 final class Pipeline {
+    /** With one batch every 5 ms, this keeps a log busy that takes a third of a second to answer. */
+    private static final int SMALL_BATCHES_UNRESOLVED_MAX = 64;
+
     /** A batch from its numbering to its application. Its bytes never change while a copy of it may be applied. */
     private static final class NumberedBatch {
         private final long number;
@@ -170,6 +173,19 @@ final class Pipeline {
         return batchesInFlight < bounds.batchesInFlightMax()
                 && unresolved.size() < bounds.batchesUnresolvedMax()
                 && (full || waiting >= submissionsUnresolved());
+    }
+
+    /**
+     * Whether a batch that has waited long enough may go out although {@link #hasRoomForBatch} refuses it. Many small batches can be under
+     * way to a distant log, as long as they hold no more data than the few full ones that are allowed anyway.
+     */
+    boolean hasRoomForOverdueBatch() {
+        long bytes = 0;
+        for (NumberedBatch batch : unresolved) {
+            bytes += batch.content().size();
+        }
+        return unresolved.size() < SMALL_BATCHES_UNRESOLVED_MAX
+                && bytes + bounds.batchBytesMax() <= (long) bounds.batchesInFlightMax() * bounds.batchBytesMax();
     }
 
     int submissionsUnresolved() {

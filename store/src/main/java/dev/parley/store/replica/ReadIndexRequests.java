@@ -14,12 +14,14 @@ import java.util.Optional;
 final class ReadIndexRequests {
     private static final int FEW = 8;
     private static final long APART_NANOS_MAX = Duration.ofMillis(2).toNanos();
-    private static final long ANSWERED_WITHIN_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long TIMEOUT_NANOS_MIN = Duration.ofMillis(50).toNanos();
+    private static final long TIMEOUT_NANOS_MAX = Duration.ofSeconds(1).toNanos();
     private static final long PAUSE_NANOS_MIN = Duration.ofSeconds(1).toNanos();
     private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
     private final ReplicatedLog log;
     private final ReadBarriers barriers;
+    private final LogLatency latency;
 
     /** Of the newest request. Negative, because appends have the positive ones. */
     private long ticket;
@@ -33,9 +35,10 @@ final class ReadIndexRequests {
     private long pauseNanos = PAUSE_NANOS_MIN;
     private long pausedUntilNanos = Long.MIN_VALUE;
 
-    ReadIndexRequests(ReplicatedLog log, ReadBarriers barriers) {
+    ReadIndexRequests(ReplicatedLog log, ReadBarriers barriers, LogLatency latency) {
         this.log = log;
         this.barriers = barriers;
+        this.latency = latency;
     }
 
     /** How many more reads, from 1, would have {@link #request} make one before it is due, or the log has answered. */
@@ -84,11 +87,16 @@ final class ReadIndexRequests {
     }
 
     void expire(long nowNanos) {
-        if (open && nowNanos - requestedNanos >= ANSWERED_WITHIN_NANOS) {
+        if (open && nowNanos - requestedNanos >= timeoutNanos()) {
             open = false;
             barriers.failed(ticket);
             pause(nowNanos);
         }
+    }
+
+    /** A read index takes no more round trips than an append, so a request that takes much longer has gone to a silent node. */
+    private long timeoutNanos() {
+        return Math.min(TIMEOUT_NANOS_MIN + 2 * latency.longestNanos(), TIMEOUT_NANOS_MAX);
     }
 
     private void pause(long nowNanos) {

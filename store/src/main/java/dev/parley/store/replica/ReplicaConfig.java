@@ -27,7 +27,8 @@ public record ReplicaConfig(
         int expectedNodes) {
 
     /**
-     * Bounds of what is in flight to the log.
+     * Bounds of what is in flight to the log. Small batches for a distant log may exceed the first two, see {@link
+     * Pipeline#hasRoomForOverdueBatch}.
      *
      * @param batchesInFlightMax batches that were sent and that the log has not answered, from 1
      * @param batchesUnresolvedMax batches that have a number and are not applied here yet, from 1

@@ -32,6 +32,7 @@ final class ReplicaCore {
     private final ReadBarriers barriers;
     private final PendingReads reads;
     private final ReadIndexRequests readIndexes;
+    private final LogLatency latency = new LogLatency();
     private final Pipeline pipeline;
     private final BatchSender sender;
     private final LogPoller poller;
@@ -75,13 +76,13 @@ final class ReplicaCore {
         queue = new ProposeQueue(bounds, log.entryBytesMax(), store, quota);
         pipeline = new Pipeline(log, barriers, config.pipeline(), config.node(), ids.get());
         int batchBytesMax = Math.min(config.pipeline().batchBytesMax(), log.entryBytesMax());
-        sender = new BatchSender(queue, pipeline, barriers, batchBytesMax);
+        sender = new BatchSender(queue, pipeline, barriers, latency, batchBytesMax);
         poller = new LogPoller(log);
         applier = new Applier(store, machine);
         tail = new LogTail(log.id(), store.position().applied().value());
         changes = new ChangeHub(bounds.interestsMax(), store.position().revision());
         readAge = new ReadAge(startNanos);
-        readIndexes = new ReadIndexRequests(log, barriers);
+        readIndexes = new ReadIndexRequests(log, barriers, latency);
         reads = new PendingReads(barriers, readAge, bounds.readsMax());
         shutdown = new Shutdown(queue, pipeline, reads, sender);
         readiness = new Readiness(config.timing(), session, readAge, shutdown);
@@ -280,7 +281,9 @@ final class ReplicaCore {
     }
 
     private void onAppended(long ticket, long index) {
-        readAge.stored(pipeline.stored(ticket, index));
+        Pipeline.Stored stored = pipeline.stored(ticket, index);
+        latency.record(nowNanos - stored.sentNanos());
+        readAge.stored(stored);
         if (session.onStored(ticket, index)) {
             onEntryStored();
         }
