@@ -144,8 +144,10 @@ final class WaitingKeys {
                     wasBehind = true;
                     stale = true;
                     awaitChange(justBefore.get().key(), newest, patience);
-                } else if (stale && newest > waiting.taken()) {
-                    stale = false; // this node may be behind, and the lease may have ended meanwhile
+                } else if (stale && wasBehind) {
+                    // The lease may have ended during the wait without this node knowing. A free lock needs no
+                    // such check, because the write of the key has just shown that this node is current.
+                    stale = false;
                 } else {
                     patience.check();
                     return newest;
