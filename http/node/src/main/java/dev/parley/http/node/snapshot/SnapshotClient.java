@@ -27,6 +27,12 @@ final class SnapshotClient implements AutoCloseable {
     /** Also for a part of a file: some megabytes. */
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(20);
 
+    /** The source may spend five seconds flushing its memtable before it makes an offer. */
+    private static final Duration OFFER_TIMEOUT = Duration.ofSeconds(8);
+
+    /** A release often goes to a source that has just gone silent, and must not delay the switch to another source. */
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
+
     private final String secret;
     private final PeerHttp peers;
     private final HttpClient client;
@@ -50,6 +56,7 @@ final class SnapshotClient implements AutoCloseable {
         byte[] body = send(
                 url,
                 "?log=" + wanted.log() + "&above=" + wanted.above(),
+                OFFER_TIMEOUT,
                 request -> request.POST(HttpRequest.BodyPublishers.noBody()));
         try {
             JsonNode json = JSON.readTree(body);
@@ -64,13 +71,13 @@ final class SnapshotClient implements AutoCloseable {
 
     byte[] read(String url, Offer offer, String file, long from) throws Refused {
         String name = URLEncoder.encode(file, StandardCharsets.UTF_8);
-        return send(url, "/" + offer.id() + "?file=" + name + "&from=" + from, HttpRequest.Builder::GET);
+        return send(url, "/" + offer.id() + "?file=" + name + "&from=" + from, ANSWER_WITHIN, HttpRequest.Builder::GET);
     }
 
     /** Best effort: an offer that is not used ends by itself. */
     void release(String url, Offer offer) {
         try {
-            send(url, "/" + offer.id(), HttpRequest.Builder::DELETE);
+            send(url, "/" + offer.id(), RELEASE_TIMEOUT, HttpRequest.Builder::DELETE);
         } catch (Refused unreachable) {
             // It will notice.
         }
@@ -80,12 +87,12 @@ final class SnapshotClient implements AutoCloseable {
         HttpRequest.Builder of(HttpRequest.Builder request);
     }
 
-    private byte[] send(String url, String path, Method method) throws Refused {
+    private byte[] send(String url, String path, Duration timeout, Method method) throws Refused {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(peers.url(url) + PATH + path))
                 .header(InternalAnswers.SECRET_HEADER, secret);
         try {
             var answer = WholeAnswer.within(
-                    ANSWER_WITHIN, client, method.of(request).build(), HttpResponse.BodyHandlers.ofByteArray());
+                    timeout, client, method.of(request).build(), HttpResponse.BodyHandlers.ofByteArray());
             if (answer.statusCode() / 100 != 2) {
                 throw new Refused("HTTP " + answer.statusCode() + " "
                         + JSON.readTree(answer.body()).path("detail").asText());
