@@ -135,12 +135,17 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
             ask(runs);
         }
         sendReports();
-        rest(concerned ? lifeline.periodNanos() : LOOK_EVERY.toNanos());
+        if (!concerned) {
+            rest(LOOK_EVERY.toNanos());
+        } else if (!due) {
+            // The time that a slow answer took counts against the watchdog, so it is not added to the period.
+            rest(Math.max(NAP.toNanos(), askedNanos + lifeline.periodNanos() - nanos.getAsLong()));
+        }
     }
 
     private void ask(ProcessHost runs) {
         askedNanos = nanos.getAsLong();
-        Reading reading = replica.readLinearizable(0, Duration.ofNanos(lifeline.periodNanos() * 2));
+        Reading reading = replica.readLinearizable(0, lifeline.requestTimeout());
         if (reading instanceof Reading.Ready(StateView view, long age)) {
             try (view) {
                 lifeline.answered(askedNanos);

@@ -53,8 +53,13 @@ final class SessionWatchdog {
         return nowNanos - holdOffUntilNanos >= 0 && !isOver(nowNanos);
     }
 
-    /** How often to ask when something runs. */
+    /** How often to ask when something runs. An election has to fit into half the session timeout less this period. */
     long periodNanos() {
-        return sessionNanos.getAsLong() / 8;
+        return sessionNanos.getAsLong() / 16;
+    }
+
+    /** How long to wait for an answer. An answer counts from when its request was sent, so a later one would be of little use. */
+    Duration requestTimeout() {
+        return Duration.ofNanos(sessionNanos.getAsLong() / 4);
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.curator.framework.CuratorFramework;
@@ -25,6 +26,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One session with the ensemble at a time, kept alive by Curator. Recipes use {@link #curator()}; the log uses the raw
@@ -33,6 +36,7 @@ import org.apache.zookeeper.data.Id;
  * <p>Any thread. Opening does not wait for the ensemble.
  */
 public final class EnsembleConnection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleConnection.class);
     private static final int CONNECTION_TIMEOUT_MILLIS = 10_000;
 
     /** Where the current connection, or attempt to connect, leads. */
@@ -45,6 +49,8 @@ public final class EnsembleConnection implements AutoCloseable {
     private final Object lock = new Object();
     private final List<SessionListener> listeners = new ArrayList<>();
     private final CuratorFramework curator;
+    private final Thread heartbeats =
+            Thread.ofPlatform().daemon().name("zookeeper-heartbeat").unstarted(new Heartbeats());
 
     private volatile PasswordDigest digest = PasswordDigest.ofThisProcess();
 
@@ -84,6 +90,7 @@ public final class EnsembleConnection implements AutoCloseable {
         JvmSettings.apply();
         EnsembleConnection connection = new EnsembleConnection(ensemble, config);
         connection.curator.start();
+        connection.heartbeats.start();
         return connection;
     }
 
@@ -125,14 +132,62 @@ public final class EnsembleConnection implements AutoCloseable {
     public void moveTo(Ensemble other) throws IOException {
         target = other;
         if (other instanceof Ensemble.Embedded && isExternal()) {
-            Handle handle;
-            synchronized (lock) {
-                handle = connected ? current : Handle.NONE;
+            reconnect();
+        }
+    }
+
+    /** Drops the current connection, if there is one, and continues the session at the next server. */
+    private void reconnect() throws IOException {
+        Optional<ZooKeeper> client = connectedClient();
+        if (client.isPresent()) {
+            client.get().updateServerList(target.connectString());
+            // The client's thread may be waiting on the closed socket, and a request wakes it.
+            ping(client.get());
+        }
+    }
+
+    private Optional<ZooKeeper> connectedClient() {
+        synchronized (lock) {
+            return connected ? Optional.of(current.zooKeeper()) : Optional.empty();
+        }
+    }
+
+    private static Future<Boolean> ping(ZooKeeper client) {
+        var answered = new CompletableFuture<Boolean>();
+        client.exists("/", false, (code, path, context, stat) -> answered.complete(true), null);
+        return answered;
+    }
+
+    /** Runs the {@link SessionHeartbeat} of this connection until its thread is interrupted. */
+    private final class Heartbeats implements Runnable, SessionHeartbeat.Target {
+        @Override
+        public void run() {
+            var heartbeat = new SessionHeartbeat(this);
+            try {
+                while (true) {
+                    Thread.sleep(SessionHeartbeat.tickOf(sessionTimeout));
+                    heartbeat.tick();
+                }
+            } catch (InterruptedException closed) {
+                Thread.currentThread().interrupt();
             }
-            if (handle != Handle.NONE) {
-                handle.zooKeeper().updateServerList(other.connectString());
-                // The client's thread may be waiting on the closed socket, and a request wakes it.
-                handle.zooKeeper().exists("/", false, (code, path, context, stat) -> {}, null);
+        }
+
+        @Override
+        public Future<?> sendHeartbeat() {
+            return connectedClient().map(EnsembleConnection::ping).orElse(CompletableFuture.completedFuture(false));
+        }
+
+        @Override
+        public void leaveServer() {
+            boolean hasOtherServers = target.connectString().contains(",");
+            if (hasOtherServers) {
+                LOG.warn("the ZooKeeper server does not answer, so this node connects to another one");
+                try {
+                    reconnect();
+                } catch (IOException failure) {
+                    LOG.warn("the connection to the ZooKeeper server could not be closed", failure);
+                }
             }
         }
     }
@@ -265,6 +320,7 @@ public final class EnsembleConnection implements AutoCloseable {
             becomeDisconnected();
             current = Handle.NONE;
         }
+        heartbeats.interrupt();
         curator.close();
     }
 

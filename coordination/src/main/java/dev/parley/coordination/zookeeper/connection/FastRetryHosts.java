@@ -13,7 +13,8 @@ import org.apache.zookeeper.client.StaticHostProvider;
  * attempt is a round, and a second's rest would be most of the time a node is away while the ensemble elects a leader.
  *
  * <p>The client itself waits up to a second at random before each attempt but the first, so that a server that comes back is not
- * flooded. A server in this process has one client, which connects as soon as that server serves.
+ * flooded. A server in this process has one client, which connects as soon as that server serves. With other servers, the
+ * first attempts after a lost connection skip that wait too, because the node's processes stop unless it reconnects within seconds.
  */
 final class FastRetryHosts implements HostProvider {
     private static final long ROUND_REST_MILLIS_MAX = 50;
@@ -22,10 +23,18 @@ final class FastRetryHosts implements HostProvider {
     /** Half a second, since the client cannot be closed meanwhile. */
     private static final int LOOKS_MAX = 100;
 
+    /** With the rests between rounds, this many attempts outlast an election. */
+    private static final int QUICK_ATTEMPTS = 60;
+
+    /** A silent server may use up only one such part of the session timeout. */
+    private static final int ATTEMPTS_PER_SESSION_MIN = 6;
+
     private final Supplier<Ensemble> target;
     private volatile Ensemble ensemble;
     private volatile StaticHostProvider hosts;
     private boolean wasConnected;
+    private boolean hasAttempted;
+    private int quickAttemptsLeft;
 
     FastRetryHosts(Ensemble ensemble) {
         this(ensemble, () -> ensemble);
@@ -42,9 +51,14 @@ final class FastRetryHosts implements HostProvider {
         return new StaticHostProvider(new ConnectStringParser(ensemble.connectString()).getServerAddresses());
     }
 
+    /**
+     * The client divides the session timeout by this number to get the timeout of one attempt. It asks before its first attempt, which may be
+     * slow in a JVM that has just started, and again whenever it has connected.
+     */
     @Override
     public int size() {
-        return hosts.size();
+        int servers = hosts.size();
+        return hasAttempted && servers > 1 ? Math.max(servers, ATTEMPTS_PER_SESSION_MIN) : servers;
     }
 
     @Override
@@ -55,14 +69,14 @@ final class FastRetryHosts implements HostProvider {
             hosts = hostsOf(wanted);
         }
         InetSocketAddress next = hosts.next(Math.min(spinDelay, ROUND_REST_MILLIS_MAX));
-        if (ensemble instanceof Ensemble.Embedded) {
-            awaitOwn();
-            if (wasConnected) {
-                // Ends the wait of the client, which is the next that it does on this thread. Before its first
-                // connection it has none.
-                Thread.currentThread().interrupt();
-            }
+        awaitOwn();
+        if (wasConnected && (ensemble instanceof Ensemble.Embedded || quickAttemptsLeft > 0)) {
+            // Ends the wait of the client, which is the next that it does on this thread. Before its first
+            // connection it has none.
+            Thread.currentThread().interrupt();
         }
+        hasAttempted = true;
+        quickAttemptsLeft = Math.max(0, quickAttemptsLeft - 1);
         return next;
     }
 
@@ -75,6 +89,7 @@ final class FastRetryHosts implements HostProvider {
     @Override
     public void onConnected() {
         wasConnected = true;
+        quickAttemptsLeft = QUICK_ATTEMPTS;
         hosts.onConnected();
     }
 
