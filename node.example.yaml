@@ -236,6 +236,11 @@
     # An address, PARLEY_ZOOKEEPER_EMBEDDED_ADDRESS
     #address:
 
+    # How long this voter waits for a silent leader before it starts an election; 500ms to 10s. Keep it below a
+    # quarter of zookeeper.session-timeout, so that processes keep running during an election.
+    # A duration, PARLEY_ZOOKEEPER_EMBEDDED_ELECTION_TIMEOUT
+    #election-timeout: 700ms
+
     # The port on which the embedded server serves clients when there are no peers. Without it: http.port +
     # 10000.
     # A port, PARLEY_ZOOKEEPER_EMBEDDED_CLIENT_PORT

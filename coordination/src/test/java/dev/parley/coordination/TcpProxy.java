@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
@@ -21,7 +22,9 @@ public final class TcpProxy implements AutoCloseable {
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
     private final Set<Socket> keptOpen = ConcurrentHashMap.newKeySet();
     private final AtomicLong leftUntilCut = new AtomicLong();
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile boolean isolated;
+    private volatile boolean blocksClients;
 
     private TcpProxy(ServerSocket listener, InetSocketAddress target) {
         this.listener = listener;
@@ -72,6 +75,12 @@ public final class TcpProxy implements AutoCloseable {
         silence();
     }
 
+    /** Stops reading from clients, whose writes block once the buffers are full. They do not learn that the server closes a connection. */
+    public void blockClients() {
+        keptOpen.addAll(open);
+        blocksClients = true;
+    }
+
     private void accept() {
         while (!listener.isClosed()) {
             try {
@@ -96,7 +105,12 @@ public final class TcpProxy implements AutoCloseable {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             Thread back = Thread.ofVirtual().start(() -> pump(server, client, count -> {}));
-            pump(client, server, this::cutWhenDue);
+            pump(client, server, count -> {
+                if (blocksClients) {
+                    ended.join();
+                }
+                cutWhenDue(count);
+            });
             back.join();
             open.remove(server);
         } catch (IOException refused) {
@@ -146,6 +160,7 @@ public final class TcpProxy implements AutoCloseable {
 
     @Override
     public void close() {
+        ended.complete(true);
         try {
             listener.close();
         } catch (IOException failure) {

@@ -1,6 +1,7 @@
 package dev.parley.coordination.zookeeper.server;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import java.util.Set;
  * @param dataDir holds nothing but ZooKeeper's data; made when absent
  * @param tickTimeMillis ZooKeeper's unit of time: heartbeats between servers, granularity of session timeouts
  * @param initLimitTicks how long a member may take to connect to a leader and copy its data
- * @param syncLimitTicks how long a leader and a follower may not hear each other
+ * @param syncLimitTicks how long a leader waits for a silent follower
+ * @param electionTimeoutMillis how long a follower waits for a silent leader; at most the sync limit
  * @param sessionTimeoutMinMillis shortest session a client may ask for
  * @param sessionTimeoutMaxMillis longest session a client may ask for
  * @param tls empty: plain text on every port
@@ -30,6 +32,7 @@ public record EmbeddedConfig(
         int tickTimeMillis,
         int initLimitTicks,
         int syncLimitTicks,
+        int electionTimeoutMillis,
         int sessionTimeoutMinMillis,
         int sessionTimeoutMaxMillis,
         Optional<ZooKeeperTls> tls) {
@@ -66,7 +69,7 @@ public record EmbeddedConfig(
         if (clientPort < 0 || clientPort > 65_535) {
             throw new IllegalArgumentException("clientPort must be 0 to 65535, was " + clientPort);
         }
-        if (tickTimeMillis < 1 || initLimitTicks < 1 || syncLimitTicks < 1) {
+        if (tickTimeMillis < 1 || initLimitTicks < 1 || syncLimitTicks < 1 || electionTimeoutMillis < 1) {
             throw new IllegalArgumentException("ticks and limits must be at least 1");
         }
         if (sessionTimeoutMinMillis < 1 || sessionTimeoutMaxMillis < sessionTimeoutMinMillis) {
@@ -80,10 +83,10 @@ public record EmbeddedConfig(
         return of(1, List.of(new Peer(1, "127.0.0.1", 1, 1)), "127.0.0.1", clientPort, dataDir);
     }
 
-    /** With the usual times: ticks of 500 ms, a follower is given up after 2 s, sessions of 1 to 60 s. */
+    /** With the usual times: ticks of 200 ms, a silent peer is given up after 2 s, sessions of 1 to 60 s. */
     public static EmbeddedConfig of(int myId, List<Peer> peers, String clientHost, int clientPort, Path dataDir) {
         return new EmbeddedConfig(
-                myId, peers, clientHost, clientPort, dataDir, 500, 40, 4, 1_000, 60_000, Optional.empty());
+                myId, peers, clientHost, clientPort, dataDir, 200, 100, 10, 2_000, 1_000, 60_000, Optional.empty());
     }
 
     /** The same with another tick; for tests that wait for sessions to end. */
@@ -97,7 +100,26 @@ public record EmbeddedConfig(
                 tickTimeMillis,
                 initLimitTicks,
                 syncLimitTicks,
+                syncLimitTicks * tickTimeMillis,
                 Math.min(sessionTimeoutMinMillis, 2 * tickTimeMillis),
+                sessionTimeoutMaxMillis,
+                tls);
+    }
+
+    /** The tick stays the same, so that a leader's heartbeats are frequent enough for followers with any other timeout. */
+    public EmbeddedConfig withElectionTimeout(Duration timeout) {
+        int millis = Math.toIntExact(timeout.toMillis());
+        return new EmbeddedConfig(
+                myId,
+                peers,
+                clientHost,
+                clientPort,
+                dataDir,
+                tickTimeMillis,
+                initLimitTicks,
+                Math.max(syncLimitTicks, Math.ceilDiv(millis, tickTimeMillis)),
+                millis,
+                sessionTimeoutMinMillis,
                 sessionTimeoutMaxMillis,
                 tls);
     }
@@ -113,6 +135,7 @@ public record EmbeddedConfig(
                 tickTimeMillis,
                 initLimitTicks,
                 syncLimitTicks,
+                electionTimeoutMillis,
                 sessionTimeoutMinMillis,
                 sessionTimeoutMaxMillis,
                 tls);
@@ -128,6 +151,7 @@ public record EmbeddedConfig(
                 tickTimeMillis,
                 initLimitTicks,
                 syncLimitTicks,
+                electionTimeoutMillis,
                 sessionTimeoutMinMillis,
                 sessionTimeoutMaxMillis,
                 other);

@@ -60,6 +60,10 @@ public final class JvmSettings {
             Map.entry("zookeeper.learner.asyncSending", "true"),
             Map.entry("zookeeper.learner.closeSocketAsync", "true"),
             Map.entry("zookeeper.leader.closeSocketAsync", "true"),
+            // One thread accepts all election connections, and waits this long for the first bytes of each.
+            Map.entry("zookeeper.ssl.quorum.handshakeDetectionTimeoutMillis", "2000"),
+            // A vote that reaches a server just before that server notices the leader's silence has to be sent again.
+            Map.entry("zookeeper.fastleader.minNotificationInterval", "50"),
             // Without end: the name of a new pod comes to DNS some time after the pod.
             Map.entry("zookeeper.electionPortBindRetry", "0"),
             Map.entry("zookeeper.jmx.log4j.disable", "true"));

@@ -58,7 +58,14 @@ final class QuorumMember implements Server {
 
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
+            QuorumTimeouts timeouts = new QuorumTimeouts(config);
             QuorumPeer made = new ReconfigurablePeer(memberships) {
+                @Override
+                public void setZabState(ZabState phase) {
+                    timeouts.enter(phase, this);
+                    super.setZabState(phase);
+                }
+
                 @Override
                 public synchronized void start() {
                     super.start();
@@ -196,7 +203,7 @@ final class QuorumMember implements Server {
         properties.setProperty("tickTime", Integer.toString(config.tickTimeMillis()));
         properties.setProperty("initLimit", Integer.toString(config.initLimitTicks()));
         properties.setProperty("syncLimit", Integer.toString(config.syncLimitTicks()));
-        properties.setProperty("connectToLearnerMasterLimit", Integer.toString(config.initLimitTicks()));
+        properties.setProperty("connectToLearnerMasterLimit", Integer.toString(config.syncLimitTicks()));
         properties.setProperty("minSessionTimeout", Integer.toString(config.sessionTimeoutMinMillis()));
         properties.setProperty("maxSessionTimeout", Integer.toString(config.sessionTimeoutMaxMillis()));
         properties.setProperty("maxClientCnxns", Integer.toString(CLIENTS_MAX));

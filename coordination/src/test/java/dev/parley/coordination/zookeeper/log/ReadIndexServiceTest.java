@@ -148,6 +148,7 @@ final class ReadIndexServiceTest {
                         TestServers.TICK_MILLIS,
                         config.initLimitTicks(),
                         syncLimitTicks,
+                        syncLimitTicks * TestServers.TICK_MILLIS,
                         SESSION_MILLIS,
                         SESSION_MILLIS,
                         config.tls()),

@@ -54,6 +54,7 @@ record ClusterAccess(NodeConfig config, String id, String secret, Optional<NodeT
                         embedded.address(),
                         embedded.self().clientPort(),
                         data)
+                .withElectionTimeout(embedded.electionTimeout())
                 .withTls(zooKeeperTls()));
     }
 

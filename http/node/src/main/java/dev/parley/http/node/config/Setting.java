@@ -268,6 +268,12 @@ public enum Setting {
             SettingType.HOST,
             "",
             "The address on which the embedded server listens. Without it: http.address."),
+    EMBEDDED_ELECTION_TIMEOUT(
+            "zookeeper.embedded.election-timeout",
+            SettingType.DURATION,
+            "700ms",
+            "How long this voter waits for a silent leader before it starts an election; 500ms to 10s. Keep it below a"
+                    + " quarter of zookeeper.session-timeout, so that processes keep running during an election."),
     EMBEDDED_CLIENT_PORT(
             "zookeeper.embedded.client-port",
             SettingType.PORT,

@@ -10,6 +10,9 @@ import java.util.Optional;
 public sealed interface ZooKeeperSettings {
     Duration sessionTimeout();
 
+    /** How long this node's server waits for a silent leader. A joined node needs the value once it is promoted to a voter. */
+    Duration electionTimeout();
+
     /** How many nodes the cluster is meant to begin with, as far as the configuration says. */
     default int expectedNodes() {
         return switch (this) {
@@ -31,6 +34,7 @@ public sealed interface ZooKeeperSettings {
             Optional<String> path,
             boolean mayFound,
             Duration sessionTimeout,
+            Duration electionTimeout,
             Optional<SaslAccount> account)
             implements ZooKeeperSettings {}
 
@@ -40,7 +44,8 @@ public sealed interface ZooKeeperSettings {
      * @param address where it listens
      * @param peers the whole ensemble, this node included; a single one is an ensemble of one
      */
-    record Embedded(int serverId, List<ZooKeeperPeer> peers, String address, Duration sessionTimeout)
+    record Embedded(
+            int serverId, List<ZooKeeperPeer> peers, String address, Duration sessionTimeout, Duration electionTimeout)
             implements ZooKeeperSettings {
         public ZooKeeperPeer self() {
             return peers.stream()
@@ -88,6 +93,7 @@ public sealed interface ZooKeeperSettings {
                 path,
                 sources.required(Setting.CLUSTER_MAY_BEGIN).equals("true"),
                 timeout,
+                electionTimeout(sources, timeout),
                 SaslSettings.from(sources));
     }
 
@@ -108,10 +114,20 @@ public sealed interface ZooKeeperSettings {
                     .orElse(derived.client());
             ZooKeeperPeer alone =
                     new ZooKeeperPeer(serverId, address, derived.quorum(), derived.election(), client, httpPort);
-            return new Embedded(serverId, List.of(alone), address, timeout);
+            return new Embedded(serverId, List.of(alone), address, timeout, electionTimeout(sources, timeout));
         }
         checkPeers(sources, serverId, peers);
-        return new Embedded(serverId, peers, address, timeout);
+        return new Embedded(serverId, peers, address, timeout, electionTimeout(sources, timeout));
+    }
+
+    private static Duration electionTimeout(ConfigSources sources, Duration sessionTimeout) {
+        // Leaders of earlier releases send a heartbeat only every 250 ms.
+        Duration timeout =
+                sources.duration(Setting.EMBEDDED_ELECTION_TIMEOUT, Duration.ofMillis(500), Duration.ofSeconds(10));
+        if (timeout.compareTo(sessionTimeout.dividedBy(2)) > 0) {
+            throw sources.broken(Setting.EMBEDDED_ELECTION_TIMEOUT, "at most half of zookeeper.session-timeout");
+        }
+        return timeout;
     }
 
     private static void checkPeers(ConfigSources sources, int serverId, List<ZooKeeperPeer> peers) {

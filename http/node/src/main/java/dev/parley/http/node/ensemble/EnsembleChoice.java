@@ -61,8 +61,12 @@ sealed interface EnsembleChoice {
         ZooKeeperPeer own = configured.self();
         var self = new ZooKeeperPeer(
                 stored.serverId(), own.host(), own.quorumPort(), own.electionPort(), own.clientPort(), own.httpPort());
-        var settings =
-                new Embedded(stored.serverId(), List.of(self), configured.address(), configured.sessionTimeout());
+        var settings = new Embedded(
+                stored.serverId(),
+                List.of(self),
+                configured.address(),
+                configured.sessionTimeout(),
+                configured.electionTimeout());
         return new Keep(settings, !settings.equals(configured));
     }
 
@@ -81,7 +85,12 @@ sealed interface EnsembleChoice {
         return agrees
                 ? new Keep(configured, false)
                 : new Keep(
-                        new Embedded(stored.serverId(), voters, configured.address(), configured.sessionTimeout()),
+                        new Embedded(
+                                stored.serverId(),
+                                voters,
+                                configured.address(),
+                                configured.sessionTimeout(),
+                                configured.electionTimeout()),
                         true);
     }
 }

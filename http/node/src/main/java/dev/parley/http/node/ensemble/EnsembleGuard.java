@@ -58,7 +58,8 @@ public final class EnsembleGuard {
                 serverId,
                 List.of(self),
                 HttpSettings.inUrl(http.address()),
-                config.zookeeper().sessionTimeout());
+                config.zookeeper().sessionTimeout(),
+                config.zookeeper().electionTimeout());
     }
 
     /** Whether the stored voters are those that ZooKeeper has agreed on, rather than a configured list. */

@@ -26,7 +26,8 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
-        if (!event.getLoggerName().startsWith(SERVERS)) {
+        // A follower's sending thread reports the end of its connection as a severe error, through another logger.
+        if (!event.getLoggerName().startsWith(SERVERS) && !event.getThreadName().startsWith("LearnerSender")) {
             return FilterReply.NEUTRAL;
         }
         IThrowableProxy thrown = event.getThrowableProxy();

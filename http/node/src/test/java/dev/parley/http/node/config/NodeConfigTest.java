@@ -100,6 +100,7 @@ final class NodeConfigTest {
                         Optional.of("/parley"),
                         true,
                         Duration.ofMinutes(1),
+                        Duration.ofMillis(700),
                         Optional.empty()),
                 config.zookeeper());
     }
@@ -199,6 +200,21 @@ final class NodeConfigTest {
         String message = assertThrows(ConfigException.class, () -> new ConfigSources().file(file))
                 .getMessage();
         assertFalse(message.contains("the-secret"), message);
+    }
+
+    @Test
+    void theElectionTimeoutMustFitIntoTheSession() {
+        var sources = new ConfigSources().flag("zookeeper.embedded.election-timeout", "4s");
+
+        String message = assertThrows(ConfigException.class, () -> NodeConfig.from(sources))
+                .getMessage();
+
+        assertTrue(message.contains("at most half of zookeeper.session-timeout"), message);
+        assertEquals(
+                Duration.ofSeconds(4),
+                NodeConfig.from(sources.flag("zookeeper.session-timeout", "20s"))
+                        .zookeeper()
+                        .electionTimeout());
     }
 
     @Test

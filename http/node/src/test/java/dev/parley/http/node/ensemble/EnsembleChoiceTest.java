@@ -26,7 +26,7 @@ final class EnsembleChoiceTest {
         List<ZooKeeperPeer> peers = IntStream.of(ids)
                 .mapToObj(id -> new ZooKeeperPeer(id, host + id, 2888, 3888, 2181, 7070))
                 .toList();
-        return new Embedded(serverId, peers, "0.0.0.0", Duration.ofSeconds(10));
+        return new Embedded(serverId, peers, "0.0.0.0", Duration.ofSeconds(10), Duration.ofSeconds(1));
     }
 
     private static Evidence ranAs(Embedded settings, DataOrigin origin) {
