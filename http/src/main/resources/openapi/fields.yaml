@@ -300,6 +300,21 @@ schemas:
     applied: The number of clients that have applied it
     rejected: The number of clients that have rejected it
     silent: The number of clients that have read it without reporting
+    left: The number of clients that have stopped in an orderly way
+    vanished: The number of clients that have stopped reporting
+  TrialList:
+    rollouts: The ids of the roll-outs
+  TrialReport:
+    rollout: The id of the roll-out
+    client: The name and the labels of the client, as in its read
+    session: A random name for this run of the client, up to 64 characters
+    status: trying, healthy, rejected or left
+    reason: Why the client rejects the value, up to 1,000 characters
+  TrialState:
+    state: The state of the roll-out; keep reporting while it is running or paused
+    rejected: True if this client has rejected the value, perhaps before a restart
+    reason: Why the client rejected the value, or else empty
+    interval_ms: How many milliseconds to wait before the next report
   Rollout:
     id: The id of the roll-out
     state: running, paused, finished, stopped (by clients) or aborted (by an operator)

@@ -112,11 +112,11 @@ configuration:
   GET /v1/config/<path>:
     {id: getConfig, does: Read an entry, ask: /v1/config/db/pool, query: [read, revision, client], headers: [Prefer, Parley-Client], answer headers: [Parley-Create-Revision, Parley-Version, Preference-Applied], 200: json}
   GET /v1/config:
-    {id: listConfig, does: Read all entries with a prefix, ask: "/v1/config?prefix=db/", query: [prefix, as, relative, client, revision, read], headers: [Parley-Client, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: listConfig, does: Read all entries with a prefix, ask: "/v1/config?prefix=db/", query: [prefix, as, relative, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
-    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
     {id: getSpringEnvironment, does: Read an application's layers as a Spring Cloud Config client does, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency], 200: SpringEnvironment, 304: none}
   GET /spring/<application>/<profiles>/<label>:
@@ -149,6 +149,10 @@ configuration:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
     {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+  GET /v1/config-trials:
+    {id: listTrials, does: List the roll-outs whose values a client gets, needs: "The request needs `read config` on the path or the whole prefix.", ask: "/v1/config-trials?prefix=db/&client=web-1", query: [path, prefix, client, revision, read], headers: [Parley-Client], 200: TrialList}
+  POST /v1/config-trials:
+    {id: reportTrial, does: Report how an instance is doing with the value of a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
   GET /v1/config-rollouts/<id>:
     {id: getRollout, does: Show a roll-out, ask: /v1/config-rollouts/1, query: [status, limit, read], 200: Rollout}
   GET /v1/config-rollouts:

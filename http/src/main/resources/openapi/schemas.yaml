@@ -88,6 +88,7 @@ headers:
   Last-Event-ID: Resume a stream after the event with this id
   Parley-Author: The author of the write, for the history
   Parley-Client: The name and labels of the client that reads the configuration, such as web-17,zone=a
+  Parley-Session: A random name for this run of the client, which promises to keep reporting during roll-outs
   Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7
   Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300)"
   X-Config-Token: A token as Spring Cloud Config clients send it
@@ -106,6 +107,7 @@ answer headers:
   Parley-Revision: [integer, The revision that the answer reflects]
   Parley-Root: [text, The root hash of the ledger's Merkle tree]
   Parley-Version: [integer, The number of puts since the object was created]
+  (Parley-Rollouts): [text, "With Parley-Session, the ids of the roll-outs whose values the response contains, or none"]
   (Preference-Applied): [text, How long the request could wait]
   (Retry-After): [integer, How many seconds to wait before a retry]
 
@@ -182,7 +184,10 @@ schemas:
   RolloutPlan: {changes: [ConfigChange], stages: [Stage], (stop_when): StopWhen, (comment): text, (unchanged): UnchangedSince}
   Stage: {(percent): integer, (labels): text, for: duration, (revision): integer, (at): time}
   StopWhen: {(rejected): NumberOrText, (silent): NumberOrText}
-  RolloutClients: {read: integer, applied: integer, rejected: integer, silent: integer}
+  RolloutClients: {read: integer, applied: integer, rejected: integer, silent: integer, left: integer, vanished: integer}
+  TrialList: {rollouts: [integer]}
+  TrialReport: {rollout: NumberOrText, client: text, session: text, status: text, (reason): text}
+  TrialState: {state: text, rejected: boolean, reason: text, interval_ms: integer}
   Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json]}
   ConfigValues: {"*": json}
   Application: {name: text, profiles: [text]}

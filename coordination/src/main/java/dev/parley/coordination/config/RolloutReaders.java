@@ -1,5 +1,6 @@
 package dev.parley.coordination.config;
 
+import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.RolloutCommand.NoteReaders;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Limits;
@@ -34,15 +35,16 @@ public final class RolloutReaders implements ClientMap.Reader {
     /** Holds the 10,000 clients that a roll-out counts. Forgetting a client is harmless: its next read is recorded again. */
     private static final long SEEN_BYTES_MAX = MemoryBudget.ROLLOUT_READERS.bytes();
 
-    private record Seen(long rollout, String client) {}
+    /** @param session empty for a client that reports only once */
+    private record Seen(long rollout, String client, String session) {}
 
     /** What the names of one command have in common. */
-    private record Group(long rollout, long since) {}
+    private record Group(long rollout, long since, boolean hasSessions) {}
 
     private final Replica replica;
     private final Executor later = CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS);
     private final Set<Seen> seen = ConcurrentHashMap.newKeySet();
-    private final Map<Group, Set<String>> waiting = new LinkedHashMap<>();
+    private final Map<Group, Set<Seen>> waiting = new LinkedHashMap<>();
     private final AtomicLong seenBytes = new AtomicLong();
     private boolean sending;
 
@@ -52,12 +54,18 @@ public final class RolloutReaders implements ClientMap.Reader {
 
     @Override
     public void read(long rollout, ConfigClient client, long since) {
+        read(rollout, client, "", since);
+    }
+
+    /** @param session empty for a client that reports only once */
+    public void read(long rollout, ConfigClient client, String session, long since) {
         if (seenBytes.get() >= SEEN_BYTES_MAX) {
             forget();
         }
-        if (seen.add(new Seen(rollout, client.name()))) {
-            seenBytes.addAndGet(CLIENT_BYTES + client.name().length());
-            add(new Group(rollout, since), List.of(client.name()));
+        Seen reader = new Seen(rollout, client.name(), session);
+        if (seen.add(reader)) {
+            seenBytes.addAndGet(CLIENT_BYTES + client.name().length() + session.length());
+            add(new Group(rollout, since, !session.isEmpty()), List.of(reader));
             sendNext();
         }
     }
@@ -69,32 +77,39 @@ public final class RolloutReaders implements ClientMap.Reader {
         waiting.clear();
     }
 
-    private synchronized void add(Group group, List<String> clients) {
+    private synchronized void add(Group group, List<Seen> clients) {
         waiting.computeIfAbsent(group, absent -> new HashSet<>()).addAll(clients);
     }
 
     private void sendNext() {
         Group group;
-        List<String> clients;
+        List<Seen> clients;
         synchronized (this) {
             if (sending || waiting.isEmpty()) {
                 return;
             }
             sending = true;
-            Map.Entry<Group, Set<String>> next = waiting.entrySet().iterator().next();
+            Map.Entry<Group, Set<Seen>> next = waiting.entrySet().iterator().next();
             group = next.getKey();
-            Set<String> all = next.getValue();
+            Set<Seen> all = next.getValue();
             clients = all.stream().limit(Limits.LABELS_MAX).toList();
             clients.forEach(all::remove);
             if (all.isEmpty()) {
                 waiting.remove(group);
             }
         }
-        var note = new NoteReaders(group.rollout(), group.since(), clients);
+        List<String> names = clients.stream().map(Seen::client).toList();
+        RolloutCommand note = group.hasSessions()
+                ? new RolloutCommand.NoteSessions(
+                        group.rollout(),
+                        group.since(),
+                        names,
+                        clients.stream().map(Seen::session).toList())
+                : new NoteReaders(group.rollout(), group.since(), names);
         replica.submit(Submission.of(note), TIMEOUT, result -> sent(result, group, clients));
     }
 
-    private void sent(Result result, Group group, List<String> clients) {
+    private void sent(Result result, Group group, List<Seen> clients) {
         if (result instanceof Result.Decided) {
             done();
         } else {

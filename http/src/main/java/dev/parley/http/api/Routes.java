@@ -42,6 +42,7 @@ import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.config.ConfigRolloutResource;
 import dev.parley.http.api.config.ConfigSchemaResource;
 import dev.parley.http.api.config.ConfigSealResource;
+import dev.parley.http.api.config.ConfigTrialResource;
 import dev.parley.http.api.config.DigestReads;
 import dev.parley.http.api.console.ConsoleResource;
 import dev.parley.http.api.gossip.ChannelResource;
@@ -191,6 +192,7 @@ public final class Routes implements Protocol {
                 new ConfigProposalResource(),
                 new ConfigRolloutResource(configChanges),
                 new ConfigAckResource(),
+                new ConfigTrialResource(),
                 new ConfigSchemaResource(configChecker, nanos),
                 new InternalResource(node.internal()),
                 new SnapshotResource(node.internal()),

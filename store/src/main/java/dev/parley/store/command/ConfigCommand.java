@@ -87,7 +87,9 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
 
         @Override
         public int sinceLevel() {
-            return EntryCodec.LEVEL_OF_APP_CONFIG;
+            return plan.flatMap(RolloutPlan::healthQuery).isPresent()
+                    ? EntryCodec.LEVEL_OF_TRIALS
+                    : EntryCodec.LEVEL_OF_APP_CONFIG;
         }
     }
 

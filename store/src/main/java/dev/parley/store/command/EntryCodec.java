@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 8;
+    public static final int FORMAT_LEVEL = 9;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -46,6 +46,9 @@ public final class EntryCodec {
 
     /** The level at which a client's rejection counts although the roll-out already counts as many clients as it may. */
     public static final int LEVEL_OF_LATE_REJECTIONS = 8;
+
+    /** The level at which a stage of a roll-out passes only on fresh evidence from its instances and from its health query. */
+    public static final int LEVEL_OF_TRIALS = 9;
 
     public static final int LOWEST_LEVEL = 1;
 

@@ -2,6 +2,7 @@ package dev.parley.store.command;
 
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.QueryResult;
 import java.time.Duration;
 import java.util.List;
 
@@ -74,6 +75,19 @@ public sealed interface LeaderCommand extends Command.SystemCommand {
     record HookNotified(long epoch, String id, long created, long sequence) implements LeaderCommand {
         public HookNotified {
             Bounds.name(id);
+        }
+    }
+
+    /**
+     * Records a result of a roll-out's health query.
+     *
+     * @param age of the cluster's clock when the evaluation began
+     */
+    @StoredAs(145)
+    record RecordQueryResult(long epoch, long rollout, QueryResult result, long age) implements LeaderCommand {
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TRIALS;
         }
     }
 }

@@ -8,7 +8,9 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.rollout.TrialStatus;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -39,6 +41,8 @@ final class RecordCodec {
             Map.entry(Permissions.class, Permissions::read),
             Map.entry(ConfigCommand.Propose.class, in -> ConfigCodec.readCommand(in.u8(), in)),
             Map.entry(RolloutPlan.class, RolloutPlan::read),
+            Map.entry(TrialStatus.class, TrialStatus::read),
+            Map.entry(QueryResult.class, QueryResult::read),
             Map.entry(RolloutCommand.Wish.class, in -> RolloutCommand.Wish.ofCode(in.u8())),
             Map.entry(List.class, in -> in.list(Limits.LABELS_MAX, in::text)),
             Map.entry(Origin.class, in -> new Origin(in.i64(), in.text())));
@@ -111,6 +115,8 @@ final class RecordCodec {
             case Permissions permissions -> permissions.writeTo(out);
             case ConfigCommand.Propose proposal -> ConfigCodec.write(out, proposal);
             case RolloutPlan plan -> plan.writeTo(out);
+            case TrialStatus status -> out.u8(status.ordinal());
+            case QueryResult result -> result.writeTo(out);
             case RolloutCommand.Wish wish -> out.u8(wish.code());
             case List<?> texts -> {
                 out.i32(texts.size());

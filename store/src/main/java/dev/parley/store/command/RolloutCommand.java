@@ -5,6 +5,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.rollout.TrialStatus;
 import java.util.List;
 
 /** About changes of the configuration that reach the clients in stages. */
@@ -31,7 +32,8 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
 
         @Override
         public int sinceLevel() {
-            return Math.max(SINCE_LEVEL, proposal.sinceLevel());
+            return Math.max(
+                    plan.healthQuery().isPresent() ? EntryCodec.LEVEL_OF_TRIALS : SINCE_LEVEL, proposal.sinceLevel());
         }
     }
 
@@ -91,6 +93,60 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
             Bounds.notNegative("since", since);
             clients = Bounds.list("clients", clients, Limits.LABELS_MAX);
             clients.forEach(Bounds::name);
+        }
+
+        @Override
+        public Space space() {
+            return Space.NONE;
+        }
+    }
+
+    /**
+     * As {@link NoteReaders}, for clients that have promised to keep reporting.
+     *
+     * @param sessions one for each of the {@code clients}
+     */
+    @StoredAs(143)
+    record NoteSessions(long rollout, long since, List<String> clients, List<String> sessions)
+            implements RolloutCommand {
+        public NoteSessions {
+            clients = Bounds.list("clients", clients, Limits.LABELS_MAX);
+            sessions = List.copyOf(sessions);
+            Bounds.within("number of sessions", sessions.size(), clients.size(), clients.size());
+            clients.forEach(Bounds::name);
+            sessions.forEach(Bounds::name);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TRIALS;
+        }
+
+        @Override
+        public Space space() {
+            return Space.NONE;
+        }
+    }
+
+    /**
+     * An instance reports how it is doing with the value of a roll-out. Applying a report twice is harmless.
+     *
+     * @param since the revision that gave the client the value
+     * @param age of the cluster's clock when the report arrived, so that a delay on the way to the log cannot make it look fresh
+     */
+    @StoredAs(144)
+    record ReportTrial(
+            long rollout, long since, String client, String session, TrialStatus status, String reason, long age)
+            implements RolloutCommand {
+        public ReportTrial {
+            Bounds.name(client);
+            Bounds.name(session);
+            Bounds.text("reason", reason);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TRIALS;
         }
 
         @Override

@@ -119,6 +119,9 @@ public final class Limits {
     /** Clients whose reports a roll-out counts. */
     public static final int ROLLOUT_CLIENTS_MAX = 10_000;
 
+    /** Sessions that a roll-out remembers for one client name. */
+    public static final int TRIAL_SESSIONS_MAX = 32;
+
     /** Roll-outs of one path that were taken back since its stable value changed. */
     public static final int TAKEN_BACK_MAX = 32;
 

@@ -59,7 +59,10 @@ import java.util.HexFormat;
  *   rollouts-under-way          8 each: those that have not ended, oldest first
  *   rollout-tally/ id           what its clients said, see {@link Rollouts.Tally}
  *   rollout-reader/ id client   a client that was shown the new value, see {@link Rollouts.Reader}
- *   rollout-unread/ id          8 the last stage after which the roll-out paused because no client read it
+ *   rollout-unread/ id          8 the last stage after which the roll-out paused because no client vouched for it
+ *   rollout-outage/ id          8 the age at the end of the last outage during the roll-out
+ *   rollout-restart/ id client  a client that may have been restarted after a crash; no content
+ *   rollout-verdict/ id         what its health query has returned, see {@link Rollouts#verdict}
  *   config-archive              since when the configuration is archived, and the bounds of its surplus, see {@link ConfigArchive}
  *   config-series/ kind path    which items of a path are archived, see {@link ArchiveSeries}
  *   config-item/ kind path n    one of them
@@ -142,6 +145,9 @@ public final class SystemKeys {
     private static final Bytes CONFIG_ITEM = Bytes.utf8("config-item/");
     private static final Bytes CONFIG_SURPLUS = Bytes.utf8("config-surplus/");
     private static final Bytes ROLLOUT_UNREAD = Bytes.utf8("rollout-unread/");
+    private static final Bytes ROLLOUT_OUTAGE = Bytes.utf8("rollout-outage/");
+    private static final Bytes ROLLOUT_RESTART = Bytes.utf8("rollout-restart/");
+    private static final Bytes ROLLOUT_VERDICT = Bytes.utf8("rollout-verdict/");
     private static final Bytes ROLLOUT_TALLY = Bytes.utf8("rollout-tally/");
     private static final Bytes ROLLOUT_READER = Bytes.utf8("rollout-reader/");
     private static final Bytes QUOTA = Bytes.utf8("quota/");
@@ -263,6 +269,22 @@ public final class SystemKeys {
 
     public static Bytes rolloutUnread(long id) {
         return numbered(ROLLOUT_UNREAD, id);
+    }
+
+    public static Bytes rolloutOutage(long id) {
+        return numbered(ROLLOUT_OUTAGE, id);
+    }
+
+    public static Bytes rolloutVerdict(long id) {
+        return numbered(ROLLOUT_VERDICT, id);
+    }
+
+    public static Bytes rolloutRestarts(long id) {
+        return numbered(ROLLOUT_RESTART, id);
+    }
+
+    public static Bytes rolloutRestart(long id, String client) {
+        return appended(rolloutRestarts(id), Bytes.utf8(client));
     }
 
     public static Bytes rolloutTally(long id) {

@@ -6,6 +6,7 @@ import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Limits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a change reaches the clients, and what stops it.
@@ -13,8 +14,9 @@ import java.util.List;
  * @param stages in their order, at least one; each adds clients to those of the stages before. Behind the last one everybody has the change
  * @param rejected clients that refuse to run the new value
  * @param silent clients that read the new value and said nothing of it by the end of the stage
+ * @param healthQuery a Prometheus query whose samples must all be 1 for a stage to end
  */
-public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold silent) {
+public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold silent, Optional<String> healthQuery) {
     /** @param length before the next stage begins: {@link Limits#STAGE_MIN} to {@link Limits#STAGE_MAX} */
     public record Stage(Audience audience, Duration length) {
         public Stage {
@@ -49,7 +51,12 @@ public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold sile
         }
     }
 
+    public RolloutPlan(List<Stage> stages, Threshold rejected, Threshold silent) {
+        this(stages, rejected, silent, Optional.empty());
+    }
+
     public RolloutPlan {
+        healthQuery.ifPresent(query -> Bounds.text("health query", query));
         stages = Bounds.list("stages", stages, Limits.STAGES_MAX);
         if (stages.isEmpty()) {
             throw new IllegalArgumentException("a roll-out needs a stage");
@@ -57,6 +64,8 @@ public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold sile
     }
 
     public void writeTo(BinaryWriter out) {
+        // Every plan has a stage, so a count of 0 can announce the query without changing the bytes of older plans.
+        healthQuery.ifPresent(query -> out.i32(0).text(query));
         out.i32(stages.size());
         for (Stage stage : stages) {
             stage.audience().writeTo(out);
@@ -67,9 +76,16 @@ public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold sile
     }
 
     public static RolloutPlan read(BinaryReader in) {
-        return new RolloutPlan(
-                in.list(Limits.STAGES_MAX, () -> new Stage(Audience.read(in), Duration.ofMillis(in.i64()))),
-                Threshold.read(in),
-                Threshold.read(in));
+        List<Stage> stages = readStages(in);
+        Optional<String> healthQuery = Optional.empty();
+        if (stages.isEmpty()) {
+            healthQuery = Optional.of(in.text());
+            stages = readStages(in);
+        }
+        return new RolloutPlan(stages, Threshold.read(in), Threshold.read(in), healthQuery);
+    }
+
+    private static List<Stage> readStages(BinaryReader in) {
+        return in.list(Limits.STAGES_MAX, () -> new Stage(Audience.read(in), Duration.ofMillis(in.i64())));
     }
 }

@@ -241,4 +241,9 @@ final class BatchContext {
         map.end();
         rights.keep(revision, access);
     }
+
+    /** Whether the stages of roll-outs need fresh evidence. */
+    boolean hasTrials() {
+        return formatLevel() >= EntryCodec.LEVEL_OF_TRIALS;
+    }
 }

@@ -31,11 +31,16 @@ final class LeaderHandler {
             case LeaderCommand.CheckpointLeases checkpoint -> LeaseHandler.checkpoint(run, checkpoint);
             case LeaderCommand.HookNotified notified -> HookHandler.notified(run, notified);
             case LeaderCommand.CountQuotas count -> QuotaHandler.count(run);
+            case LeaderCommand.RecordQueryResult result -> RolloutHandler.recordQueryResult(run, result);
         };
     }
 
     private static Outcome tick(BatchContext run, Tick tick) {
+        long previousTickMillis = SystemKeys.number(run.map(), SystemKeys.TICK, tick.atMillis());
         ClusterClock.tick(run.map(), tick.atMillis());
+        if (run.hasTrials()) {
+            TrialHandler.tick(run, previousTickMillis, tick.atMillis());
+        }
         RolloutHandler.tick(run);
         ConfigRevisions.tick(run);
         RememberedAnswers.forgetExpired(run.map());

@@ -2,6 +2,7 @@ package dev.parley.store.state;
 
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
@@ -20,6 +21,7 @@ import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.rollout.PathTrail.Passage;
 import dev.parley.store.rollout.PathTrail.Running;
 import dev.parley.store.rollout.PathTrail.Step;
+import dev.parley.store.rollout.QueryVerdict;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterEvents.Field;
@@ -29,7 +31,6 @@ import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
 import dev.parley.store.view.Rollout.State;
 import dev.parley.store.view.Rollouts;
-import dev.parley.store.view.Rollouts.Tally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +55,8 @@ final class RolloutHandler {
                 ConfigHandler.propose(run, submission, proposal, Optional.of(plan), Optional.empty());
             case RolloutCommand.SteerRollout steer -> steer(run, steer);
             case RolloutCommand.NoteReaders note -> RolloutReports.note(run, note);
+            case RolloutCommand.NoteSessions note -> TrialHandler.note(run, note);
+            case RolloutCommand.ReportTrial report -> TrialHandler.report(run, report);
         };
     }
 
@@ -209,39 +212,59 @@ final class RolloutHandler {
     static void tick(BatchContext run) {
         for (long id : Rollouts.underWay(run.map())) {
             Rollout rollout = Rollouts.find(run.map(), id).orElseThrow();
-            if (rollout.state() == State.RUNNING && ClusterClock.ageMillis(run.map()) >= rollout.due()) {
+            if (rollout.isDue(ClusterClock.ageMillis(run.map()))) {
                 endStage(run, rollout);
             }
         }
     }
 
     private static void endStage(BatchContext run, Rollout rollout) {
-        Tally tally = Rollouts.tally(run.map(), rollout.id());
-        if (rollout.plan().silent().isReachedBy(tally.silent(), tally.readers())) {
-            String reason = tally.silent() + " of " + tally.readers() + " clients that read it did not report";
-            takeBack(run, rollout, State.STOPPED, reason);
-        } else if (mustPauseAsUnread(run, rollout)) {
-            int stage = rollout.begun().size();
-            SystemKeys.putNumber(run.map(), SystemKeys.rolloutUnread(rollout.id()), stage);
-            pause(
-                    run,
-                    rollout,
-                    "no client read stage " + stage
-                            + "; check its labels and that clients send their names, then continue or abort");
-        } else if (rollout.isLastStage()) {
-            finish(run, rollout, "");
-        } else {
-            nextStage(run, rollout);
+        StageReview review = new StageReview(run, rollout);
+        StageReview.Decision decision = review.decide();
+        if (decision.action() != StageReview.Action.WAIT) {
+            review.vanished().forEach(reader -> Rollouts.putReader(run.map(), rollout.id(), reader));
+        }
+        switch (decision.action()) {
+            case WAIT -> {}
+            case STOP -> takeBack(run, rollout, State.STOPPED, decision.reason());
+            case PAUSE -> pause(run, rollout, decision.reason());
+            case PAUSE_ONCE -> {
+                SystemKeys.putNumber(
+                        run.map(),
+                        SystemKeys.rolloutUnread(rollout.id()),
+                        rollout.begun().size());
+                pause(run, rollout, decision.reason());
+            }
+            case PASS -> {
+                if (rollout.isLastStage()) {
+                    finish(run, rollout, "");
+                } else {
+                    nextStage(run, rollout);
+                }
+            }
         }
     }
 
-    /** A stage that no client read proves nothing. It pauses the roll-out only once, so that an operator can continue. */
-    private static boolean mustPauseAsUnread(BatchContext run, Rollout rollout) {
-        return run.hasAppConfig()
-                && rollout.plan().silent().amount() > 0
-                && SystemKeys.number(run.map(), SystemKeys.rolloutUnread(rollout.id()), 0)
-                        < rollout.begun().size()
-                && !RolloutReports.wasStageRead(run, rollout);
+    /** Gives the current stage its whole time again. */
+    static void repeatStage(BatchContext run, Rollout rollout) {
+        long length = rollout.currentStage().length().toMillis();
+        long due = rollout.state() == State.PAUSED ? length : ClusterClock.ageMillis(run.map()) + length;
+        Rollout repeated =
+                rollout.in(rollout.state(), due, rollout.reason(), rollout.changedMillis(), run.nextRevision());
+        run.commit(rollout.author(), put(run, repeated));
+    }
+
+    static Outcome recordQueryResult(BatchContext run, LeaderCommand.RecordQueryResult command) {
+        Rollouts.find(run.map(), command.rollout()).filter(Rollout::isUnderWay).ifPresent(rollout -> {
+            QueryVerdict verdict = Rollouts.verdict(run.map(), rollout.id()).after(command.result(), command.age());
+            run.map().putCell(SystemKeys.rolloutVerdict(rollout.id()), verdict.encode());
+            if (verdict.failuresInARow() >= QueryVerdict.FAILURES_TO_STOP) {
+                String reason = "the health query failed " + verdict.failuresInARow() + " times in a row: "
+                        + verdict.latest().detail();
+                takeBack(run, rollout, State.STOPPED, reason);
+            }
+        });
+        return new Outcome.Acknowledged();
     }
 
     private static void nextStage(BatchContext run, Rollout rollout) {

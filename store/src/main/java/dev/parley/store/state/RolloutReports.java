@@ -6,9 +6,7 @@ import dev.parley.store.command.RolloutCommand.NoteReaders;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Limits;
 import dev.parley.store.rollout.ConfigClient;
-import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
 import dev.parley.store.view.ConfigAck;
 import dev.parley.store.view.Rollout;
@@ -56,24 +54,6 @@ final class RolloutReports {
         }
     }
 
-    /** Whether a client that belongs to the current stage has read the new value. */
-    static boolean wasStageRead(BatchContext run, Rollout rollout) {
-        if (Rollouts.tally(run.map(), rollout.id()).readers() >= Limits.ROLLOUT_CLIENTS_MAX) {
-            return true; // further clients are not counted
-        }
-        PathTrail.Step step = rollout.passage().steps().getLast();
-        PathTrail.Passage stage = new PathTrail.Passage(rollout.id(), List.of(step));
-        boolean[] read = {false};
-        Rollouts.readers(run.map(), rollout.id(), reader -> {
-            // Labels are not stored, so a client of an earlier stage counts only for a stage that selects by percentage
-            // alone.
-            read[0] = reader.since() == step.revision()
-                    || stage.since(new ConfigClient(reader.name(), List.of())).isPresent();
-            return !read[0];
-        });
-        return read[0];
-    }
-
     /** Tells which reports concern a path of the roll-out. */
     private static Predicate<ConfigAck> isAbout(Rollout rollout) {
         TreeSet<Bytes> paths = rollout.paths().stream().map(Key::bytes).collect(Collectors.toCollection(TreeSet::new));
@@ -85,8 +65,8 @@ final class RolloutReports {
     }
 
     /**
-     * Since when the client has the new value. If its reading was not noted yet, its name tells, or the revision that it reports: only those
-     * to whom a stage gave the value see the stage's revision as that of their value.
+     * Since when the client has the new value. If its read has not been noted yet, its name may tell; otherwise the report counts when the
+     * note arrives. Below level 9, naming the revision of a stage was enough, although an outsider sees that number too, as the store's.
      */
     private static Optional<Long> since(BatchContext run, Rollout rollout, ConfigAck ack) {
         return Rollouts.reader(run.map(), rollout.id(), ack.client())
@@ -94,28 +74,35 @@ final class RolloutReports {
                 .or(() -> rollout.passage().since(new ConfigClient(ack.client(), List.of())))
                 .or(() -> rollout.begun().stream()
                         .map(Begun::revision)
-                        .filter(revision -> revision == ack.revision())
+                        .filter(revision -> !run.hasTrials() && revision == ack.revision())
                         .findFirst());
     }
 
-    private static void count(BatchContext run, Rollout rollout, String client, long since) {
-        boolean isNew = Rollouts.reader(run.map(), rollout.id(), client).isEmpty();
-        boolean isBeyondLimit =
-                isNew && Rollouts.tally(run.map(), rollout.id()).readers() >= Limits.ROLLOUT_CLIENTS_MAX;
-        if (isBeyondLimit && !countsLateRejections(run, rollout)) {
-            return;
-        }
+    /** Counts the acks of a client. For a client with sessions, only a rejection matters. */
+    static void count(BatchContext run, Rollout rollout, String client, long since) {
         List<ConfigAck> acks = acksOf(run, rollout, client, since);
-        Optional<ConfigAck> rejected =
-                acks.stream().filter(ack -> !ack.applied()).findFirst();
-        if (isBeyondLimit && rejected.isEmpty()) {
+        Optional<String> rejection =
+                acks.stream().filter(ack -> !ack.applied()).findFirst().map(ConfigAck::reason);
+        Optional<Reader> withSessions = Rollouts.reader(run.map(), rollout.id(), client)
+                .filter(reader -> !reader.sessions().isEmpty());
+        if (withSessions.isEmpty() || rejection.isPresent()) {
+            Reader reader =
+                    withSessions.orElse(new Reader(client, since, acks.isEmpty() ? Said.NOTHING : Said.APPLIED));
+            put(run, rollout, rejection.map(reader::asRejected).orElse(reader));
+        }
+    }
+
+    /** Stores a client unless the roll-out counts no further ones, and stops the roll-out if too many have rejected it. */
+    static void put(BatchContext run, Rollout rollout, Reader reader) {
+        boolean rejects = reader.said() == Said.REJECTED;
+        boolean isBeyondLimit = Rollouts.tally(run.map(), rollout.id()).isFull()
+                && Rollouts.reader(run.map(), rollout.id(), reader.name()).isEmpty();
+        if (isBeyondLimit && !(rejects && countsLateRejections(run, rollout))) {
             return;
         }
-        Said said = rejected.isPresent() ? Said.REJECTED : acks.isEmpty() ? Said.NOTHING : Said.APPLIED;
-        Tally tally = Rollouts.putReader(run.map(), rollout.id(), new Reader(client, since, said));
-        if (rejected.isPresent() && rollout.plan().rejected().isReachedBy(tally.rejected(), tally.readers())) {
-            String why = rejected.get().reason();
-            String reason = client + " rejected it" + (why.isEmpty() ? "" : ": " + why);
+        Tally tally = Rollouts.putReader(run.map(), rollout.id(), reader);
+        if (rejects && rollout.plan().rejected().isReachedBy(tally.rejected(), tally.readers() - tally.left())) {
+            String reason = reader.name() + " rejected it" + (reader.reason().isEmpty() ? "" : ": " + reader.reason());
             RolloutHandler.takeBack(run, rollout, State.STOPPED, reason);
         }
     }

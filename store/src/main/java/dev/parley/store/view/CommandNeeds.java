@@ -261,6 +261,9 @@ public record CommandNeeds(MapView view, long revision, String user) {
                         .orElse(List.of(new Need.Somewhere(Verb.WRITE, AccessKind.CONFIG)));
             // Nodes say what they showed to whom. No request makes this.
             case RolloutCommand.NoteReaders note -> List.of();
+            case RolloutCommand.NoteSessions note -> List.of();
+            // Reading any one path of the roll-out is enough, which the request's handler checks.
+            case RolloutCommand.ReportTrial report -> List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
         };
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * <pre>
  *   RUNNING --the last stage is over, or somebody finishes it--> FINISHED
  *     |  '----clients reject it, or are silent--> STOPPED
- *     '--pause--> PAUSED, which ends in the same ways, but not by time; a stage that no client read pauses it, too
+ *     '--pause--> PAUSED, which ends in the same ways, but not by time; a stage that lacks evidence pauses it, too
  * </pre>
  *
  * @param id of the proposal that it began as
@@ -97,6 +97,15 @@ public record Rollout(
 
     public boolean isUnderWay() {
         return state == State.RUNNING || state == State.PAUSED;
+    }
+
+    /** Whether the time of the current stage is over, so that the stage only waits for evidence. */
+    public boolean isDue(long age) {
+        return state == State.RUNNING && age >= due;
+    }
+
+    public RolloutPlan.Stage currentStage() {
+        return plan.stages().get(begun.size() - 1);
     }
 
     public boolean isLastStage() {

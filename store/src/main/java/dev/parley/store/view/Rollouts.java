@@ -1,19 +1,28 @@
 package dev.parley.store.view;
 
+import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.rollout.QueryVerdict;
+import dev.parley.store.rollout.TrialSession;
+import dev.parley.store.rollout.TrialStatus;
+import dev.parley.store.rollout.TrialTiming;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The roll-outs and what their clients say, read from any view. */
@@ -58,6 +67,16 @@ public final class Rollouts {
                 .orElse(PathTrail.NONE);
     }
 
+    /** The roll-outs that are changing paths in the range, each with the stages that have begun. */
+    public static Set<PathTrail.Passage> passages(MapView view, KeyRange range, long revision) {
+        Set<PathTrail.Passage> passages = new LinkedHashSet<>();
+        view.scan(Keyspace.CONFIG_TRAIL, range, revision, false, (path, trail) -> {
+            PathTrail.of(trail).running().ifPresent(running -> passages.add(running.passage()));
+            return true;
+        });
+        return passages;
+    }
+
     /** The new value of a path while it is rolled out; empty if the roll-out deletes the path, or if there is none. */
     public static Optional<Bytes> stagedValue(MapView view, Key path, long revision) {
         return trail(view, path, revision)
@@ -72,34 +91,96 @@ public final class Rollouts {
     public enum Said {
         NOTHING,
         APPLIED,
-        REJECTED
+        REJECTED,
+        /** All sessions of the client have stopped in an orderly way. */
+        LEFT,
+        /** The client stopped reporting without saying why. */
+        VANISHED
     }
 
-    /** A client that was shown the new value. @param since revision that gave it to the client */
-    public record Reader(String name, long since, Said said) {}
+    /**
+     * A client that was shown the new value.
+     *
+     * @param since revision that gave it to the client
+     * @param sessions oldest first; empty for a client that reports only once
+     * @param reason why a client with sessions rejected the value
+     */
+    public record Reader(String name, long since, Said said, List<TrialSession> sessions, String reason) {
+        public Reader {
+            sessions = List.copyOf(sessions);
+        }
 
-    /** @param readers all clients that were shown the new value, of which so many applied and rejected it */
-    public record Tally(long readers, long applied, long rejected) {
-        static final Tally NONE = new Tally(0, 0, 0);
+        public Reader(String name, long since, Said said) {
+            this(name, since, said, List.of(), "");
+        }
+
+        public Optional<TrialSession> session(String id) {
+            return sessions.stream().filter(session -> session.id().equals(id)).findFirst();
+        }
+
+        /** A rejection is final, so that a restart cannot erase it. */
+        public Reader withSessions(List<TrialSession> changed) {
+            return new Reader(name, since, said == Said.REJECTED ? said : summarize(changed), changed, reason);
+        }
+
+        public Reader mapSessions(UnaryOperator<TrialSession> change) {
+            return withSessions(sessions.stream().map(change).toList());
+        }
+
+        public Reader asRejected(String why) {
+            return new Reader(name, since, Said.REJECTED, sessions, why);
+        }
+
+        private static Said summarize(List<TrialSession> sessions) {
+            List<TrialSession> open =
+                    sessions.stream().filter(TrialSession::isOpen).toList();
+            if (open.isEmpty()) {
+                return sessions.stream().anyMatch(TrialSession::vanished) ? Said.VANISHED : Said.LEFT;
+            }
+            return open.stream().allMatch(session -> session.status() == TrialStatus.HEALTHY)
+                    ? Said.APPLIED
+                    : Said.NOTHING;
+        }
+
+        private Bytes encode() {
+            BinaryWriter out = new BinaryWriter(96).i64(since).u8(said.ordinal());
+            if (!sessions.isEmpty()) { // otherwise the bytes are those of format level 8
+                out.i32(sessions.size());
+                sessions.forEach(session -> session.writeTo(out));
+                out.text(reason);
+            }
+            return out.toBytes();
+        }
+    }
+
+    /** @param readers all clients that were shown the new value, of which so many applied it, rejected it, left and vanished */
+    public record Tally(long readers, long applied, long rejected, long left, long vanished) {
+        static final Tally NONE = new Tally(0, 0, 0, 0, 0);
 
         public long silent() {
-            return readers - applied - rejected;
+            return readers - applied - rejected - left - vanished;
         }
 
-        /** @param former what the client had said; empty when it is new */
-        Tally with(Optional<Said> former, Said said) {
+        /** Whether further clients go uncounted. */
+        public boolean isFull() {
+            return readers >= Limits.ROLLOUT_CLIENTS_MAX;
+        }
+
+        private Tally plus(Said said, int clients) {
             return new Tally(
-                    readers + (former.isEmpty() ? 1 : 0),
-                    applied
-                            + count(said, Said.APPLIED)
-                            - former.map(was -> count(was, Said.APPLIED)).orElse(0),
-                    rejected
-                            + count(said, Said.REJECTED)
-                            - former.map(was -> count(was, Said.REJECTED)).orElse(0));
+                    readers + clients,
+                    applied + (said == Said.APPLIED ? clients : 0),
+                    rejected + (said == Said.REJECTED ? clients : 0),
+                    left + (said == Said.LEFT ? clients : 0),
+                    vanished + (said == Said.VANISHED ? clients : 0));
         }
 
-        private static int count(Said said, Said what) {
-            return said == what ? 1 : 0;
+        private Bytes encode() {
+            BinaryWriter out = new BinaryWriter(40).i64(readers).i64(applied).i64(rejected);
+            if (left + vanished > 0) { // otherwise the bytes are those of format level 8
+                out.i64(left).i64(vanished);
+            }
+            return out.toBytes();
         }
     }
 
@@ -107,9 +188,59 @@ public final class Rollouts {
         return view.cell(SystemKeys.rolloutTally(rollout))
                 .map(content -> {
                     BinaryReader in = new BinaryReader(content);
-                    return new Tally(in.i64(), in.i64(), in.i64());
+                    return new Tally(
+                            in.i64(), in.i64(), in.i64(), in.isAtEnd() ? 0 : in.i64(), in.isAtEnd() ? 0 : in.i64());
                 })
                 .orElse(Tally.NONE);
+    }
+
+    public static TrialTiming timing(MapView view, long rollout) {
+        return new TrialTiming(
+                tally(view, rollout).readers(), SystemKeys.number(view, SystemKeys.rolloutOutage(rollout), 0));
+    }
+
+    public static QueryVerdict verdict(MapView view, long rollout) {
+        return view.cell(SystemKeys.rolloutVerdict(rollout))
+                .map(QueryVerdict::decode)
+                .orElse(QueryVerdict.NONE);
+    }
+
+    /** Whether a report can affect a decision. Most reports only repeat that an instance is healthy, and need not reach the log. */
+    public static boolean isWorthRecording(MapView view, Rollout rollout, RolloutCommand.ReportTrial report) {
+        Optional<Reader> reader = reader(view, rollout.id(), report.client());
+        if (!rollout.isUnderWay()
+                || reader.filter(known -> known.said() == Said.REJECTED).isPresent()) {
+            return false;
+        }
+        if (report.status() == TrialStatus.REJECTED) {
+            return true;
+        }
+        if (reader.isEmpty()) {
+            return !tally(view, rollout.id()).isFull();
+        }
+        return reader.get()
+                .session(report.session())
+                .map(session -> session.status() != report.status()
+                        || session.vanished()
+                        || session.replacedAge().isPresent()
+                        || session.heardAge() < timing(view, rollout.id()).outageAge()
+                        || (rollout.isDue(report.age()) && !session.confirms(rollout.due())))
+                .orElse(true);
+    }
+
+    /** The clients that have, or recently had, a session which another one seems to have replaced. */
+    public static List<Reader> restartedReaders(MapView view, long rollout) {
+        Bytes prefix = SystemKeys.rolloutRestarts(rollout);
+        List<String> clients = new ArrayList<>();
+        view.cells(prefix, (name, content) -> clients.add(clientOf(name, prefix)));
+        return clients.stream()
+                .map(client -> reader(view, rollout, client).orElseThrow())
+                .toList();
+    }
+
+    private static String clientOf(Bytes cell, Bytes prefix) {
+        return Bytes.copyOf(cell.unsafeArray(), prefix.size(), cell.size() - prefix.size())
+                .utf8();
     }
 
     public static Optional<Reader> reader(MapView view, long rollout, String client) {
@@ -118,46 +249,45 @@ public final class Rollouts {
 
     private static Reader reader(String client, Bytes content) {
         BinaryReader in = new BinaryReader(content);
-        return new Reader(client, in.i64(), Said.values()[in.u8()]);
+        long since = in.i64();
+        Said said = Said.values()[in.u8()];
+        return in.isAtEnd()
+                ? new Reader(client, since, said)
+                : new Reader(
+                        client,
+                        since,
+                        said,
+                        in.list(Limits.TRIAL_SESSIONS_MAX, () -> TrialSession.read(in)),
+                        in.text());
     }
 
     /** Visits the clients by their names until the visitor says false. */
     public static void readers(MapView view, long rollout, Predicate<Reader> visitor) {
         Bytes prefix = SystemKeys.rolloutReaders(rollout);
-        view.cells(prefix, (name, content) -> {
-            String client = Bytes.copyOf(name.unsafeArray(), prefix.size(), name.size() - prefix.size())
-                    .utf8();
-            return visitor.test(reader(client, content));
-        });
+        view.cells(prefix, (name, content) -> visitor.test(reader(clientOf(name, prefix), content)));
     }
 
     /** Counts a client, or what it says, and returns the sum. */
     public static Tally putReader(StateMap map, long rollout, Reader reader) {
         Optional<Said> former = reader(map, rollout, reader.name()).map(Reader::said);
-        map.putCell(
-                SystemKeys.rolloutReader(rollout, reader.name()),
-                new BinaryWriter(9)
-                        .i64(reader.since())
-                        .u8(reader.said().ordinal())
-                        .toBytes());
-        Tally tally = tally(map, rollout).with(former, reader.said());
-        map.putCell(
-                SystemKeys.rolloutTally(rollout),
-                new BinaryWriter(24)
-                        .i64(tally.readers())
-                        .i64(tally.applied())
-                        .i64(tally.rejected())
-                        .toBytes());
+        map.putCell(SystemKeys.rolloutReader(rollout, reader.name()), reader.encode());
+        Tally added = tally(map, rollout).plus(reader.said(), 1);
+        Tally tally = former.map(said -> added.plus(said, -1)).orElse(added);
+        map.putCell(SystemKeys.rolloutTally(rollout), tally.encode());
         return tally;
     }
 
     public static void forgetReaders(StateMap map, long rollout) {
         List<Bytes> names = new ArrayList<>();
         map.cells(SystemKeys.rolloutReaders(rollout), (name, content) -> names.add(name));
+        map.cells(SystemKeys.rolloutRestarts(rollout), (name, content) -> names.add(name));
         names.forEach(map::removeCell);
         map.removeCell(SystemKeys.rolloutTally(rollout));
-        if (map.cell(SystemKeys.rolloutUnread(rollout)).isPresent()) {
-            map.removeCell(SystemKeys.rolloutUnread(rollout));
-        }
+        Stream.of(
+                        SystemKeys.rolloutUnread(rollout),
+                        SystemKeys.rolloutOutage(rollout),
+                        SystemKeys.rolloutVerdict(rollout))
+                .filter(name -> map.cell(name).isPresent())
+                .forEach(map::removeCell);
     }
 }

@@ -103,8 +103,25 @@ final class UnreadStageTest {
     }
 
     @Test
-    void withoutSilentAnUnreadStageEnds() {
+    void aLabelThatNoClientHasPausesEvenWithoutSilent() {
         upgrade();
+        begin(plan(0, ZONE_A));
+        assertEquals("PAUSED 1", afterTick());
+        assertTrue(rollout().reason().contains("(zone=a)"), rollout().reason());
+    }
+
+    @Test
+    void aStageThatRepeatsTheLabelsOfAnEarlierReaderWasRead() {
+        upgrade();
+        begin(plan(0, ZONE_A, ZONE_A));
+        readAndApply("web-1");
+        assertEquals("RUNNING 2", afterTick());
+        assertEquals("FINISHED 2", afterTick());
+    }
+
+    @Test
+    void belowLevel9AnUnreadStageEndsWithoutSilent() {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_TRIALS - 1));
         begin(plan(0, ZONE_A));
         assertEquals("FINISHED 1", afterTick());
     }
@@ -120,7 +137,7 @@ final class UnreadStageTest {
         upgrade();
         begin(plan(0, ZONE_A));
         script.run(new RolloutCommand.SteerRollout(id, RolloutCommand.Wish.ABORT, ""));
-        begin(plan(0, ZONE_A));
+        begin(plan(0, EVERYBODY));
         for (int i = 0; i < Limits.ROLLOUTS_KEPT_MAX; i++) {
             script.run(new RolloutCommand.ProposeRollout(release(put("p" + i, "1")), plan(0, ZONE_A)));
             script.run(new RolloutCommand.SteerRollout(

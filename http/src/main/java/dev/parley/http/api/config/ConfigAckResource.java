@@ -111,7 +111,7 @@ public final class ConfigAckResource implements Resource {
         };
     }
 
-    private static String reason(JsonObject body) {
+    static String reason(JsonObject body) {
         String reason = body.text("reason").orElse("");
         if (reason.length() > REASON_CHARS_MAX) {
             throw Problem.field("/reason", "reason must have at most " + REASON_CHARS_MAX + " characters.");

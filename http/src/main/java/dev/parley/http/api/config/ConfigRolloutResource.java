@@ -192,6 +192,9 @@ public final class ConfigRolloutResource implements Resource {
             if (status.isEmpty() || status.get() == reader.said()) {
                 json.object().name("client").text(reader.name());
                 json.name("status").text(RolloutJson.status(reader.said()));
+                if (!reader.reason().isEmpty()) {
+                    json.name("reason").text(reader.reason());
+                }
                 json.name("since").number(reader.since()).end();
                 count[0]++;
             }
@@ -206,7 +209,7 @@ public final class ConfigRolloutResource implements Resource {
                 return said;
             }
         }
-        throw Problem.parameter("status", "status must be applied, rejected or silent.");
+        throw Problem.parameter("status", "status must be applied, rejected, silent, left or vanished.");
     }
 
     private Answer list(Context ctx) {

@@ -63,8 +63,10 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
     CompletableFuture<Supplier<Answer>> start(
             ApiRequest request, Params params, List<KeyRange> ranges, ContentReader content) {
         ReadLevel level = ReadLevel.of(params);
-        Replica seen = clients.seenBy(request, params, request.replica());
-        Function<OpenRead, Answer> evaluate = read -> evaluate(request, read, content);
+        Optional<SessionRead> session = SessionRead.of(request, params);
+        Replica seen = session.map(own -> own.viewOf(request.replica()))
+                .orElseGet(() -> clients.seenBy(request, params, request.replica()));
+        Function<OpenRead, Answer> evaluate = read -> evaluate(request, read, content, session);
         Optional<Duration> wait = Preferences.wait(request);
         if (wait.isPresent()
                 && request.hasHeader("If-None-Match")
@@ -74,17 +76,18 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
         return CompletableFuture.completedFuture(() -> ConfigReads.answer(level, seen, evaluate));
     }
 
-    private static Answer evaluate(Request request, OpenRead read, ContentReader reader) {
+    private Answer evaluate(Request request, OpenRead read, ContentReader reader, Optional<SessionRead> session) {
         long[] reserved = {0};
         try {
             Content content = reader.read(read, bytes -> {
                 request.heap().require(bytes);
                 reserved[0] += bytes;
             });
-            String digest = content.digest();
+            String digest = session.map(own -> own.tag(read, content.digest())).orElse(content.digest());
             Answer answer = Conditions.isKnown(request, digest)
                     ? Answer.of(304)
                     : content.response().get();
+            session.ifPresent(own -> own.addHeader(read, answer));
             return read.mark(answer.header("ETag", '"' + digest + '"'));
         } catch (UnrepresentableConfig refused) {
             throw read.mark(
@@ -94,6 +97,7 @@ public record DigestReads(LongPoll longPoll, ConfigClients clients) {
         } finally {
             // A long poll must hold nothing while it waits.
             request.heap().release(reserved[0]);
+            session.ifPresent(own -> own.finish(request, read, clients.reader()));
         }
     }
 

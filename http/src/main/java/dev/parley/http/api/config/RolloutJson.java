@@ -69,7 +69,9 @@ final class RolloutJson {
         json.name("clients").object().name("read").number(tally.readers());
         json.name("applied").number(tally.applied());
         json.name("rejected").number(tally.rejected());
-        json.name("silent").number(tally.silent()).end();
+        json.name("silent").number(tally.silent());
+        json.name("left").number(tally.left());
+        json.name("vanished").number(tally.vanished()).end();
         json.name("node").text(rollout.node());
         if (!rollout.author().isEmpty()) {
             json.name("author").text(rollout.author());

@@ -1,12 +1,12 @@
 package dev.parley.http.api.resource;
 
+import dev.parley.coordination.config.RolloutReaders;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.data.Limits;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  *
  * @param reader is told which new values a client is shown
  */
-public record ConfigClients(ClientMap.Reader reader) {
+public record ConfigClients(RolloutReaders reader) {
     public static final String PARAMETER = "client";
     public static final String HEADER = "Parley-Client";
 
@@ -32,18 +32,20 @@ public record ConfigClients(ClientMap.Reader reader) {
                 .orElse(replica);
     }
 
-    private static Optional<ConfigClient> client(Request request, Params params) {
+    /** An empty header names no client, because Spring cannot omit a header whose placeholder has no value. */
+    public static Optional<ConfigClient> client(Request request, Params params) {
         Optional<String> parameter = params.text(PARAMETER);
         if (parameter.isPresent()) {
             return Optional.of(client(parameter.get(), why -> Problem.parameter(PARAMETER, PARAMETER + why)));
         }
         List<String> lines = request.headerLines(HEADER);
-        return lines.isEmpty()
+        return lines.stream().allMatch(String::isBlank)
                 ? Optional.empty()
                 : Optional.of(client(String.join(",", lines), why -> Problem.header(HEADER, HEADER + why)));
     }
 
-    private static ConfigClient client(String text, Function<String, Problem> problem) {
+    /** @param problem gets the rest of a sentence that begins with the name of the field */
+    public static ConfigClient client(String text, Function<String, Problem> problem) {
         List<String> parts = parts(text);
         if (parts.isEmpty() || !ResourceNames.isName(parts.getFirst())) {
             throw problem.apply(" must begin with a name.");

@@ -67,7 +67,7 @@ public record ReadLevel(boolean stale, long revisionMin, Optional<Long> revision
      * Opens the state once more for a request that has opened it before. The node's state only advances and holds only committed changes, so
      * it is linearizable for that request without another round trip to the other nodes.
      */
-    OpenRead reopen(Replica replica) {
+    public OpenRead reopen(Replica replica) {
         Optional<StateView> newest = stale ? Optional.empty() : replica.view();
         return newest.map(view -> at(new OpenRead(view, 0, false))).orElseGet(() -> open(replica));
     }

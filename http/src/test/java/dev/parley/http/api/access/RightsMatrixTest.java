@@ -39,6 +39,7 @@ final class RightsMatrixTest {
             Map.entry("GET /v1/export", "prefix=app/"),
             Map.entry("GET /v1/watch", "prefix=app/"),
             Map.entry("GET /v1/config", "prefix=app/"),
+            Map.entry("GET /v1/config-trials", "prefix=app/"),
             Map.entry("GET /v1/config-diff", "prefix=app/&from=0"),
             Map.entry("GET /v1/config-history", "prefix=app/"),
             Map.entry("GET /v1/config-watch", "prefix=app/"),
@@ -47,7 +48,7 @@ final class RightsMatrixTest {
             Map.entry("GET /v1/access/check", "permission=read%20key%20a"));
 
     private static final String PROCESS = "'kind':'heartbeat','arguments':{'key':'app/beat'}";
-    private static final String STAGES = "'stages':[{'percent':50,'for':'1h'}]";
+    private static final String STAGES = "'stages':[{'percent':100,'for':'1h'}]";
 
     private static final Map<String, String> BODIES = Map.ofEntries(
             Map.entry("POST /v1/txn", "{'success':[{'put':{'key':'app/t','value':'x'}}]}"),
@@ -57,6 +58,7 @@ final class RightsMatrixTest {
             Map.entry("POST /v1/locks/<name>", "{'owner':'b','ttl':'5s'}"),
             Map.entry("POST /v1/ledgers/<context>/entries", "{'key':'k','value':'v'}"),
             Map.entry("POST /v1/config-acks", "{'client':'b','prefix':'app/','revision':1,'status':'applied'}"),
+            Map.entry("POST /v1/config-trials", "{'rollout':<rollout>,'client':'b','session':'s','status':'rejected'}"),
             Map.entry("POST /v1/config-releases", "{'changes':[{'path':'app/2','value':1}]}"),
             Map.entry("POST /v1/config-seals", "{'layer':'app/prod/','value':'x'}"),
             Map.entry("POST /v1/config-rollbacks", "{'prefix':'app/','revision':1}"),
@@ -241,8 +243,9 @@ final class RightsMatrixTest {
                 method,
                 method.equals("GET") || method.equals("DELETE")
                         ? HttpRequest.BodyPublishers.noBody()
-                        : HttpRequest.BodyPublishers.ofString(
-                                BODIES.getOrDefault(name(row), "{}").replace('\'', '"')));
+                        : HttpRequest.BodyPublishers.ofString(BODIES.getOrDefault(name(row), "{}")
+                                .replace("<rollout>", names.getOrDefault("/v1/config-rollouts/", "1"))
+                                .replace('\'', '"')));
         HttpResponse<InputStream> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream body = answer.body()) {
             boolean neverEnds =

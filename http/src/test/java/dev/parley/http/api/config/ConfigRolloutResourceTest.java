@@ -32,7 +32,8 @@ class ConfigRolloutResourceTest {
 
     private static TestServer server;
     private static long epoch;
-    private static long clockMillis = System.currentTimeMillis();
+    private static long clockMillis =
+            System.currentTimeMillis() + Duration.ofHours(1).toMillis();
 
     @BeforeAll
     static void start() {
@@ -60,9 +61,9 @@ class ConfigRolloutResourceTest {
         return assertInstanceOf(Result.Decided.class, result).outcome();
     }
 
-    /** What the leader does every second, after ten of them. */
+    /** What the leader does every second, after five of them. */
     private static void tick() {
-        clockMillis += 10_000;
+        clockMillis += 5_000;
         submit(new LeaderCommand.Tick(epoch, clockMillis));
     }
 
@@ -246,5 +247,54 @@ class ConfigRolloutResourceTest {
                 server.get("/v1/config-watch?prefix=&client="
                                 + java.net.URLEncoder.encode(client, java.nio.charset.StandardCharsets.UTF_8))
                         .status());
+    }
+
+    private static HttpReply reportTrial(JsonNode begun, String client, String status) {
+        return server.post(
+                "/v1/config-trials",
+                "{\"rollout\":%s,\"client\":\"%s\",\"session\":\"s1\",\"status\":\"%s\"}"
+                        .formatted(begun.get("id"), client, status));
+    }
+
+    @Test
+    void aSessionLearnsWhenItsTrialBeginsAndEnds() {
+        String app = "/v1/config-apps/trial?profiles=prod";
+        String session = "Parley-Session: s1";
+        JsonNode begun = begin("trial/prod/pool", "2", "[{\"labels\":\"zone=a\",\"for\":\"5s\"}]");
+        HttpReply during = server.get(app, ZONE_A, session);
+        assertEquals(begun.get("id").asText(), during.header("Parley-Rollouts").orElseThrow());
+        assertEquals(
+                "none",
+                server.get(app, ZONE_B, session).header("Parley-Rollouts").orElseThrow());
+        assertEquals(
+                begun.get("id").asText(),
+                server.get("/v1/config-trials?path=trial/prod/pool", ZONE_A)
+                        .json()
+                        .at("/rollouts/0")
+                        .asText());
+        assertEquals(
+                "not-in-trial", reportTrial(begun, "web-2,zone=b", "rejected").problem());
+
+        await().until(() -> rollout(begun).at("/clients/read").asInt() == 1);
+        reportTrial(begun, "web-1,zone=a", "healthy");
+        tick();
+        assertEquals(
+                "running",
+                reportTrial(begun, "web-1,zone=a", "healthy")
+                        .json()
+                        .get("state")
+                        .asText());
+        tick();
+
+        HttpReply after = server.get(
+                app, ZONE_A, session, "If-None-Match: " + during.header("ETag").orElseThrow());
+        assertEquals(during.body(), after.body());
+        assertEquals("none", after.header("Parley-Rollouts").orElseThrow());
+    }
+
+    @Test
+    void anEmptyHeaderNamesNoClient() {
+        assertEquals(
+                200, server.get("/spring/orders/default", "Parley-Client: ").status());
     }
 }

@@ -55,6 +55,8 @@ class OpenApiTest {
             "no-such-route",
             "POST /v1/config-rollouts/<id>:abort",
             "superseded",
+            "POST /v1/config-trials",
+            "no-such-rollout",
             "POST /v1/processes/<name>:migrate",
             "process-immovable",
             "POST /v1/members/<id>:promote",

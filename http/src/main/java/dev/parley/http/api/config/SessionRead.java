@@ -1,0 +1,96 @@
+package dev.parley.http.api.config;
+
+import dev.parley.coordination.config.RolloutReaders;
+import dev.parley.http.api.resource.ClientReplica;
+import dev.parley.http.api.resource.ConfigClients;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.Request;
+import dev.parley.http.message.ResourceNames;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.rollout.ClientMap;
+import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.view.ClusterState;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * A read by a client that has promised to keep reporting on the roll-outs whose values it gets. The read collects those roll-outs, so that
+ * the response can name them. One thread at a time uses an instance.
+ */
+final class SessionRead implements ClientMap.Reader {
+    private static final String SESSION_HEADER = "Parley-Session";
+    private static final String ROLLOUTS_HEADER = "Parley-Rollouts";
+    private static final int SESSION_CHARS_MAX = 64;
+
+    private final ConfigClient client;
+    private final String session;
+    private final SortedMap<Long, Long> sinceByRollout = new TreeMap<>();
+
+    private SessionRead(ConfigClient client, String session) {
+        this.client = client;
+        this.session = session;
+    }
+
+    /** Empty unless the request names both a client and a session. */
+    static Optional<SessionRead> of(Request request, Params params) {
+        if (!request.hasHeader(SESSION_HEADER)) {
+            return Optional.empty();
+        }
+        String session = requireSession(
+                String.join(",", request.headerLines(SESSION_HEADER)),
+                why -> Problem.header(SESSION_HEADER, SESSION_HEADER + why));
+        return ConfigClients.client(request, params).map(client -> new SessionRead(client, session));
+    }
+
+    static String requireSession(String session, Function<String, Problem> problem) {
+        if (!ResourceNames.isName(session) || session.length() > SESSION_CHARS_MAX) {
+            throw problem.apply(" must be a name of at most " + SESSION_CHARS_MAX + " characters, such as a UUID.");
+        }
+        return session;
+    }
+
+    static boolean isSupported(OpenRead read) {
+        return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_TRIALS;
+    }
+
+    Replica viewOf(Replica replica) {
+        return new ClientReplica(replica, client, this);
+    }
+
+    @Override
+    public void read(long rollout, ConfigClient reader, long since) {
+        sinceByRollout.put(rollout, since);
+    }
+
+    /** Extends the digest of the values, so that a long poll also returns when a roll-out finishes and the values stay the same. */
+    String tag(OpenRead read, String digest) {
+        return sinceByRollout.isEmpty() || !isSupported(read) ? digest : digest + "-" + rollouts("-");
+    }
+
+    void addHeader(OpenRead read, Answer answer) {
+        if (isSupported(read)) {
+            answer.header(ROLLOUTS_HEADER, sinceByRollout.isEmpty() ? "none" : rollouts(", "));
+        }
+    }
+
+    private String rollouts(String separator) {
+        return sinceByRollout.keySet().stream().map(String::valueOf).collect(Collectors.joining(separator));
+    }
+
+    /** Records the client as a reader of the collected roll-outs, and prepares for the next evaluation of a long poll. */
+    void finish(Request request, OpenRead read, RolloutReaders readers) {
+        // The poll of an instance that has just stopped may still be waiting, and nobody would report for it.
+        if (!sinceByRollout.isEmpty() && !request.isClientGone()) {
+            sinceByRollout.forEach(
+                    (rollout, since) -> readers.read(rollout, client, isSupported(read) ? session : "", since));
+        }
+        sinceByRollout.clear();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.parley.store.rollout;
+
+import dev.parley.store.data.BinaryReader;
+import dev.parley.store.data.Malformed;
+
+/** How far an instance has got with the value of a roll-out. The ordinals are stored, so new constants go at the end. */
+public enum TrialStatus {
+    /** A node has sent the value, and the instance has not reported yet. */
+    OFFERED,
+    /** The instance is alive, but it has no verdict: its program is starting, or has just failed a check. */
+    TRYING,
+    HEALTHY,
+    REJECTED,
+    /** The instance has stopped in an orderly way. */
+    LEFT;
+
+    public boolean isFinal() {
+        return this == REJECTED || this == LEFT;
+    }
+
+    public static TrialStatus read(BinaryReader in) {
+        int ordinal = in.u8();
+        if (ordinal >= values().length) {
+            throw new Malformed("no trial has status " + ordinal);
+        }
+        return values()[ordinal];
+    }
+}

@@ -1,0 +1,146 @@
+package dev.parley.store.state;
+
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.RolloutCommand.NoteSessions;
+import dev.parley.store.command.RolloutCommand.ReportTrial;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Limits;
+import dev.parley.store.data.SystemKeys;
+import dev.parley.store.rollout.TrialSession;
+import dev.parley.store.rollout.TrialStatus;
+import dev.parley.store.rollout.TrialTiming;
+import dev.parley.store.view.ClusterClock;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.Rollouts.Reader;
+import dev.parley.store.view.Rollouts.Said;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Tracks the sessions of the instances that run the value of a roll-out, and notices those that crashed without a word.
+ *
+ * <p>A process that is killed cannot reject the value, but its supervisor starts it again, and a new session appears under the same name.
+ * Two live processes that share a name look the same at first. The earlier session therefore gets a short time to report again, and only
+ * its silence counts as a rejection.
+ */
+final class TrialHandler {
+    private TrialHandler() {}
+
+    static Outcome note(BatchContext run, NoteSessions note) {
+        long age = ClusterClock.ageMillis(run.map());
+        for (int i = 0; i < note.clients().size(); i++) {
+            String client = note.clients().get(i);
+            boolean isNew = Rollouts.reader(run.map(), note.rollout(), client).isEmpty();
+            report(
+                    run,
+                    new ReportTrial(
+                            note.rollout(),
+                            note.since(),
+                            client,
+                            note.sessions().get(i),
+                            TrialStatus.OFFERED,
+                            "",
+                            age));
+            if (isNew) { // a rejecting ack may have overtaken this note
+                underWay(run, note.rollout())
+                        .ifPresent(rollout -> RolloutReports.count(run, rollout, client, note.since()));
+            }
+        }
+        return new Outcome.Acknowledged();
+    }
+
+    static Outcome report(BatchContext run, ReportTrial report) {
+        Optional<Rollout> rollout = underWay(run, report.rollout());
+        Reader former = Rollouts.reader(run.map(), report.rollout(), report.client())
+                .orElse(new Reader(report.client(), report.since(), Said.NOTHING));
+        if (rollout.isEmpty() || former.said() == Said.REJECTED) {
+            return new Outcome.Acknowledged();
+        }
+        Reader reader = former.session(report.session()).isPresent()
+                ? former.mapSessions(session -> session.id().equals(report.session())
+                        ? session.afterReport(report.status(), report.age())
+                        : session)
+                : withNewSession(former, report, ClusterClock.ageMillis(run.map()));
+        if (hasReplacedSession(reader)) {
+            run.map().putCell(SystemKeys.rolloutRestart(report.rollout(), reader.name()), Bytes.EMPTY);
+        }
+        RolloutReports.put(
+                run,
+                rollout.get(),
+                report.status() == TrialStatus.REJECTED ? reader.asRejected(report.reason()) : reader);
+        return new Outcome.Acknowledged();
+    }
+
+    private static Reader withNewSession(Reader reader, ReportTrial report, long age) {
+        // A session that never reported has not tried the value, so its end proves nothing.
+        List<TrialSession> sessions = reader.sessions().stream()
+                .filter(session -> session.status() != TrialStatus.OFFERED)
+                .map(session -> session.asReplaced(age))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (sessions.size() == Limits.TRIAL_SESSIONS_MAX) {
+            // The oldest open sessions stay, or a fast crash loop would evict each one before its deadline.
+            sessions.remove(sessions.stream()
+                    .filter(session -> session.status().isFinal())
+                    .findFirst()
+                    .orElse(sessions.getLast()));
+        }
+        sessions.add(TrialSession.begin(report.session(), report.status(), report.age()));
+        return reader.withSessions(sessions);
+    }
+
+    /** Notices outages and crashes. Runs after the clock has advanced, and before any stage ends. */
+    static void tick(BatchContext run, long previousTickMillis, long tickMillis) {
+        for (long id : Rollouts.underWay(run.map())) {
+            // An idle leader ticks rarely, so the time before the roll-out began is no outage.
+            long begunMillis = Rollouts.find(run.map(), id)
+                    .orElseThrow()
+                    .begun()
+                    .getFirst()
+                    .atMillis();
+            long expectedSince =
+                    begunMillis > tickMillis ? previousTickMillis : Math.max(previousTickMillis, begunMillis);
+            if (tickMillis - expectedSince > TrialTiming.OUTAGE_MILLIS) {
+                SystemKeys.putNumber(run.map(), SystemKeys.rolloutOutage(id), ClusterClock.ageMillis(run.map()));
+            }
+            for (Reader reader : Rollouts.restartedReaders(run.map(), id)) {
+                if (reader.said() == Said.REJECTED || !hasReplacedSession(reader)) {
+                    run.map().removeCell(SystemKeys.rolloutRestart(id, reader.name()));
+                } else {
+                    underWay(run, id).ifPresent(rollout -> judgeRestart(run, rollout, reader));
+                }
+            }
+        }
+    }
+
+    private static void judgeRestart(BatchContext run, Rollout rollout, Reader reader) {
+        long age = ClusterClock.ageMillis(run.map());
+        TrialTiming timing = Rollouts.timing(run.map(), rollout.id());
+        List<TrialSession> dead = reader.sessions().stream()
+                .filter(session -> session.replacedAge()
+                        .filter(replaced -> age >= timing.restartDeadline(replaced))
+                        .isPresent())
+                .toList();
+        if (dead.stream().anyMatch(session -> session.heardAge() >= timing.outageAge())) {
+            RolloutReports.put(run, rollout, reader.asRejected("it ended unexpectedly and was restarted"));
+        } else if (!dead.isEmpty()) {
+            // During an outage, an orderly stop looks like a crash. Repeating the stage shows which of them it was.
+            List<TrialSession> others = reader.sessions().stream()
+                    .filter(session -> !dead.contains(session))
+                    .toList();
+            RolloutReports.put(run, rollout, reader.withSessions(others));
+            RolloutHandler.repeatStage(run, rollout);
+        }
+    }
+
+    static boolean hasReplacedSession(Reader reader) {
+        return reader.sessions().stream()
+                .anyMatch(session -> session.replacedAge().isPresent());
+    }
+
+    private static Optional<Rollout> underWay(BatchContext run, long id) {
+        return Rollouts.find(run.map(), id).filter(Rollout::isUnderWay);
+    }
+}
