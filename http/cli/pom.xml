@@ -24,6 +24,11 @@
       <artifactId>parley-node</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.parley</groupId>
+      <artifactId>parley-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -41,12 +46,6 @@
       <artifactId>tomlj</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>dev.parley</groupId>
-      <artifactId>parley-client</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>dev.parley</groupId>
       <artifactId>parley-store</artifactId>

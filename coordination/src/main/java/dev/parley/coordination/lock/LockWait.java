@@ -49,6 +49,9 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
         /** The node stops. The place was given up, and so was a grant that came in the last moment. */
         record Stopping() implements Ended {}
 
+        /** The round is over, or the node stops. The place remains for as long as the client keeps this lease alive. */
+        record StillQueued(long lease) implements Ended {}
+
         /** The client hung up. Its place is being given up. */
         record ClientGone() implements Ended {}
     }
@@ -57,6 +60,7 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
      * A request that was queued.
      *
      * @param patience how long the client wants to wait for the lock
+     * @param round how long this request may last, if the client waits in several requests
      * @param timeout for giving the place up afterwards
      * @param clientGone whether the client hung up; asked about twice a second
      */
@@ -64,6 +68,7 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
             LockCommand.Acquire command,
             Outcome.LockQueued place,
             Duration patience,
+            Optional<Duration> round,
             Duration timeout,
             BooleanSupplier clientGone) {}
 
@@ -77,6 +82,9 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
         /** How long a client that hung up, an ended lease or a stop of the node may go unnoticed. */
         private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
+        /** How long the place of a client that waits in rounds outlasts its connection, which a proxy may have closed. */
+        private static final Duration RECONNECT_WITHIN = Duration.ofSeconds(2);
+
         /** For commands that nobody waits for. */
         private static final Duration UNATTENDED_TIMEOUT = Duration.ofSeconds(30);
 
@@ -86,6 +94,7 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
         private final LockCommand.Acquire command;
         private final Claim claim;
         private final long deadlineNanos;
+        private final boolean hasLaterRound;
         private long nextKeepaliveNanos;
         private long seenRevision;
 
@@ -95,7 +104,9 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
             this.queued = queued;
             this.command = queued.command();
             this.claim = queued.place().waiter().claim();
-            this.deadlineNanos = now() + queued.patience().toNanos();
+            Optional<Duration> round = queued.round().filter(length -> length.compareTo(queued.patience()) < 0);
+            this.hasLaterRound = round.isPresent();
+            this.deadlineNanos = now() + round.orElse(queued.patience()).toNanos();
             this.nextKeepaliveNanos = now() + keepalivePeriodNanos().orElse(0L);
         }
 
@@ -111,15 +122,19 @@ public record LockWait(Replica replica, LongSupplier nanos, BooleanSupplier stop
                     return ended.get();
                 }
                 if (queued.clientGone().getAsBoolean()) {
+                    if (queued.round().isPresent()) {
+                        // The withdrawal has no effect if another request has taken over the place by then.
+                        replica.awaitFirstChange(Keyspace.LOCK, grant, seenRevision, RECONNECT_WITHIN);
+                    }
                     replica.submit(Submission.of(withdrawal(true)), UNATTENDED_TIMEOUT, result -> {});
                     return new Ended.ClientGone();
                 }
                 if (parts.stopping().getAsBoolean()) {
-                    return withdraw(true);
+                    return queued.round().isPresent() ? new Ended.StillQueued(claim.lease()) : withdraw(true);
                 }
                 long leftNanos = deadlineNanos - now();
                 if (leftNanos <= 0) {
-                    return withdraw(false);
+                    return hasLaterRound ? new Ended.StillQueued(claim.lease()) : withdraw(false);
                 }
                 keepLeaseAlive();
                 Duration slice = Duration.ofNanos(Math.min(leftNanos, CHECK_EVERY.toNanos()));

@@ -5,6 +5,7 @@ import dev.parley.client.config.RejectionReasons;
 import dev.parley.client.config.ReportLedger;
 import dev.parley.client.config.ReportLedger.Account;
 import dev.parley.client.config.ReportLedger.Verdict;
+import dev.parley.client.failover.ClientRequest;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 

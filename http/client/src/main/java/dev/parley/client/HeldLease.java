@@ -1,32 +1,22 @@
 package dev.parley.client;
 
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.LeaseRenewer;
+import dev.parley.client.failover.RequestFailure;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A lease that is kept alive until it is closed, or until no node could be reached for its time to live. Its keys are deleted with it. When
  * the program dies, the lease ends after its time to live.
  */
 public final class HeldLease implements AutoCloseable {
-    private static final long RETRY_AFTER_MILLIS = 200;
-
     private final Nodes nodes;
-    private final String id;
-    private final Duration ttl;
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final LeaseRenewer renewer;
 
-    /** Until when the cluster keeps the lease at least. It counts from the moment at which the last renewal was sent. */
-    private volatile long endsNanos;
-
-    private HeldLease(Nodes nodes, String id, Duration ttl, long sentNanos) {
+    HeldLease(Nodes nodes, LeaseRenewer renewer) {
         this.nodes = nodes;
-        this.id = id;
-        this.ttl = ttl;
-        this.endsNanos = sentNanos + ttl.toNanos();
+        this.renewer = renewer;
     }
 
     /** @param ttl 1 s to 24 h */
@@ -37,52 +27,49 @@ public final class HeldLease implements AutoCloseable {
                 .json()
                 .path("id")
                 .asText();
-        return new HeldLease(nodes, id, ttl, sent).kept();
-    }
-
-    /** Takes care of a lease that was granted at an unknown time. @throws ParleyException also when it has ended already */
-    static HeldLease renew(Nodes nodes, String id, Duration ttl) {
-        long sent = System.nanoTime();
-        nodes.send(renewal(id));
-        return new HeldLease(nodes, id, ttl, sent).kept();
-    }
-
-    private HeldLease kept() {
-        Thread keeper = new Thread(this::keep, "parley-lease-" + id);
-        keeper.setDaemon(true);
-        keeper.start();
-        return this;
+        var renewer = new LeaseRenewer(nodes.failover(), id, ttl, "");
+        renewer.renewedAt(sent);
+        if (renewer.timeLeft().compareTo(ttl.dividedBy(2)) < 0) {
+            // A silent node delayed the grant, so only a renewal can tell how long the lease lasts.
+            try {
+                renewer.renew(ttl);
+            } catch (RequestFailure ignored) {
+                // The caller learns of this through lost().
+            }
+        }
+        renewer.start(ttl.dividedBy(3), Duration.ZERO);
+        return new HeldLease(nodes, renewer);
     }
 
     /** The id by which the API knows it. */
     public String id() {
-        return id;
+        return renewer.id();
     }
 
     /** Whether the cluster keeps the lease for certain. */
     public boolean isHeld() {
-        return closed.getCount() > 0 && !lost.isDone() && endsNanos - System.nanoTime() > 0;
+        return renewer.isHeld();
     }
 
     /**
      * Completes when the lease may have ended without {@link #close}. What depends on it then runs on the thread that kept the lease alive.
      */
     public CompletionStage<Void> lost() {
-        return lost.minimalCompletionStage();
+        return renewer.lost().minimalCompletionStage();
     }
 
     /** Ends the lease and deletes its keys. If no node can be reached, that happens after the time to live. */
     @Override
     public void close() {
         if (stop()) {
-            end(nodes, ClientRequest.write("DELETE", "/v1/leases/" + id));
+            end(nodes, ClientRequest.write("DELETE", "/v1/leases/" + id()));
         }
     }
 
     /** Keeps it alive no longer. @return whether it was held until then */
     boolean stop() {
         boolean held = isHeld();
-        closed.countDown();
+        renewer.stop();
         return held;
     }
 
@@ -92,41 +79,6 @@ public final class HeldLease implements AutoCloseable {
             nodes.send(request);
         } catch (ParleyException endsByItself) {
             // See above.
-        }
-    }
-
-    private static ClientRequest renewal(String id) {
-        return ClientRequest.again("POST", "/v1/leases/" + id + ":keepalive", new byte[0]);
-    }
-
-    private void keep() {
-        long pause = ttl.toMillis() / 3;
-        while (!closedWithin(pause)) {
-            long sent = System.nanoTime();
-            long left = endsNanos - sent;
-            if (left <= 0) {
-                lost.complete(null);
-                return;
-            }
-            try {
-                nodes.send(renewal(id), Duration.ZERO, Duration.ofNanos(left));
-                endsNanos = sent + ttl.toNanos();
-                pause = ttl.toMillis() / 3;
-            } catch (ParleyException failure) {
-                if (failure.type().equals("no-such-lease")) {
-                    lost.complete(null);
-                    return;
-                }
-                pause = Math.min(RETRY_AFTER_MILLIS, Math.max(TimeUnit.NANOSECONDS.toMillis(left), 1));
-            }
-        }
-    }
-
-    private boolean closedWithin(long millis) {
-        try {
-            return closed.await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException nobodyDoes) {
-            return true;
         }
     }
 }

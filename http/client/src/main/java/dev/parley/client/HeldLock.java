@@ -1,10 +1,11 @@
 package dev.parley.client;
 
+import dev.parley.client.failover.ClientRequest;
 import java.util.concurrent.CompletionStage;
 
 /**
  * A lock that this program holds, or an election that it leads. It is kept alive until it is closed, or until no node could be reached for
- * its time to live.
+ * nine tenths of its time to live. The last tenth lets the program stop its work before a successor can start.
  *
  * <p>A program that was paused can take a lock for its own that somebody else holds already. Therefore write with {@link
  * KeyClient#fencedBy}, or give the {@link #token()} to whatever else you write to.
@@ -18,15 +19,17 @@ public final class HeldLock implements AutoCloseable {
 
     /** What the API calls it in a path and in a fence. */
     enum Kind {
-        LOCK("/v1/locks/", "owner", ""),
-        ELECTION("/v1/elections/", "candidate", "election/");
+        LOCK("lock", "owner", ""),
+        ELECTION("election", "candidate", "election/");
 
+        final String noun;
         final String path;
         final String owner;
         final String fence;
 
-        Kind(String path, String owner, String fence) {
-            this.path = path;
+        Kind(String noun, String owner, String fence) {
+            this.noun = noun;
+            this.path = "/v1/" + noun + "s/";
             this.owner = owner;
             this.fence = fence;
         }

@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.client.ParleyException.Outcome;
+import dev.parley.client.failover.ClientRequest;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -137,12 +138,12 @@ public final class KeyClient {
 
     /** Watches a key. It tells everything that happens after this call. */
     public KeyWatch watch(String key) {
-        return new KeyWatch(ChangeFeed.open(nodes, "/v1/watch?key=" + ClientRequest.encode(key)));
+        return new KeyWatch(nodes, "key=" + ClientRequest.encode(key), 0);
     }
 
     /** Watches a range. It tells everything that happens after this call. */
     public KeyWatch watch(Keys keys) {
-        return new KeyWatch(ChangeFeed.open(nodes, "/v1/watch?" + query(keys)));
+        return new KeyWatch(nodes, query(keys), 0);
     }
 
     /**
@@ -151,7 +152,7 @@ public final class KeyClient {
      * @param from the first revision wanted, such as the one after {@link EntryPage#revision()}
      */
     public KeyWatch watch(Keys keys, long from) {
-        return new KeyWatch(ChangeFeed.open(nodes, "/v1/watch?" + query(keys), from));
+        return new KeyWatch(nodes, query(keys), from);
     }
 
     private static ClientRequest putting(String key, String query, Value value) {

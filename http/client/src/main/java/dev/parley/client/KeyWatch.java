@@ -1,6 +1,8 @@
 package dev.parley.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.failover.ChangeFeed;
+import dev.parley.client.failover.RequestFailure;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,10 +16,21 @@ import java.util.Optional;
  * WatchEvent.Compacted}. Only one thread may loop. It gets a {@link ParleyException} when the cluster refuses to go on.
  */
 public final class KeyWatch implements Iterable<WatchEvent>, AutoCloseable {
+    private final Nodes nodes;
     private final ChangeFeed feed;
 
-    KeyWatch(ChangeFeed feed) {
-        this.feed = feed;
+    /** @param from the first revision, or 0 to begin now */
+    KeyWatch(Nodes nodes, String query, long from) {
+        this.nodes = nodes;
+        this.feed = new ChangeFeed(nodes.failover(), "/v1/watch?" + query);
+        try {
+            feed.open(from, nodes.timeouts());
+        } catch (RequestFailure failure) {
+            // Compaction is reported as the first event.
+            if (!failure.is("compacted")) {
+                throw ParleyException.of(failure);
+            }
+        }
     }
 
     @Override
@@ -37,7 +50,7 @@ public final class KeyWatch implements Iterable<WatchEvent>, AutoCloseable {
         @Override
         public boolean hasNext() {
             if (ahead.isEmpty() && !ended) {
-                ahead = feed.next().map(KeyWatch::event);
+                ahead = nodes.nextChange(feed).map(KeyWatch::event);
                 ended = ahead.isEmpty() || ahead.get() instanceof WatchEvent.Compacted;
             }
             return ahead.isPresent();

@@ -5,6 +5,8 @@ import dev.parley.client.bind.DottedNames;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.config.BoundState;
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.Failover;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * opens the secrets, but only if the bound name has some, because opening needs a permission and is audited.
  */
 final class LayersSource implements BindingSource {
-    private static final Duration POLL = Duration.ofSeconds(30);
     private static final String SEALED = "parley-sealed:";
 
     /** Prevents a busy loop behind a proxy that answers a long poll at once. */
@@ -69,9 +70,10 @@ final class LayersSource implements BindingSource {
         }
         try {
             Duration timeout = nodes.settings().timeout();
-            ClientRequest poll = layers().with("If-None-Match", etag).with("Prefer", "wait=" + POLL.toSeconds());
+            Duration wait = Failover.longPoll(nodes.settings().endpoints().size());
+            ClientRequest poll = layers().with("If-None-Match", etag).with("Prefer", "wait=" + wait.toSeconds());
             while (true) {
-                NodeReply reply = nodes.send(poll, POLL, POLL.plus(timeout));
+                NodeReply reply = nodes.send(poll, wait, wait.plus(timeout));
                 if (reply.status() != 304) {
                     return Optional.of(state(reply, timeout));
                 }

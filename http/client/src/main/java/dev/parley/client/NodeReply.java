@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.bind.VerbatimJson;
+import dev.parley.client.failover.NodeResponse;
 import java.net.http.HttpHeaders;
 
 /** What a node answered. */
@@ -21,14 +22,9 @@ record NodeReply(int status, HttpHeaders headers, byte[] body) {
         return read;
     }
 
-    /** The body of a refusal, missing when it came from something else than a node. */
-    JsonNode problem() {
-        return parsed(body);
-    }
-
     /** A revision in a header, 0 without it. */
     long number(String header) {
-        String text = headers.firstValue(header).orElse("0").replace("\"", "");
+        String text = NodeResponse.unquote(headers.firstValue(header).orElse("0"));
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException foreign) {

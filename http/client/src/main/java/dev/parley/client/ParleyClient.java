@@ -3,10 +3,13 @@ package dev.parley.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.HeldLock.Kind;
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.LeaseRenewer;
+import dev.parley.client.failover.LockWaiter;
+import dev.parley.client.failover.RequestFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -16,12 +19,6 @@ import java.util.function.Consumer;
  * does it once. The client itself has nothing to close.
  */
 public final class ParleyClient {
-    /** The longest that a node lets a request queue for a lock. */
-    private static final Duration QUEUES_MAX = Duration.ofMinutes(5);
-
-    /** Others hold the lock, or the lease of the grant has ended before it could be renewed. */
-    private static final Set<String> NOT_HELD = Set.of("lock-held", "no-such-lease", "lease-not-found");
-
     private final Nodes nodes;
     private final KeyClient keys;
     private final ConfigReports reports;
@@ -97,28 +94,18 @@ public final class ParleyClient {
 
     private Optional<HeldLock> acquire(Kind kind, String name, ObjectNode body, Duration wait) {
         Duration ttl = nodes.settings().lockTtl();
-        body.put(kind.owner, nodes.settings().name()).put("ttl", ttl.toMillis() + "ms");
-        long deadline = System.nanoTime() + wait.toNanos();
-        while (true) {
-            Duration left = Duration.ofNanos(Math.max(deadline - System.nanoTime(), 0));
-            Duration queues = left.compareTo(QUEUES_MAX) < 0 ? left : QUEUES_MAX;
-            body.put("wait", queues.toMillis() + "ms");
-            ClientRequest request = ClientRequest.post(kind.path + ClientRequest.encode(name), body);
-            try {
-                JsonNode grant = nodes.send(
-                                request, queues, queues.plus(nodes.settings().timeout()))
-                        .json();
-                HeldLease lease = HeldLease.renew(nodes, grant.path("lease").asText(), ttl);
-                return Optional.of(
-                        new HeldLock(nodes, kind, name, grant.path("token").asLong(), lease));
-            } catch (ParleyException refused) {
-                if (!NOT_HELD.contains(refused.type())) {
-                    throw refused;
-                }
-            }
-            if (System.nanoTime() - deadline >= 0) {
+        body.put(kind.owner, nodes.settings().name());
+        var waiter = new LockWaiter(nodes.failover(), kind.noun, name, body, ttl, nodes.timeouts());
+        try {
+            LockWaiter.Grant grant = waiter.hold(wait);
+            grant.lease().start(ttl.dividedBy(4), ttl.dividedBy(10));
+            return Optional.of(new HeldLock(
+                    nodes, kind, name, grant.json().path("token").asLong(), new HeldLease(nodes, grant.lease())));
+        } catch (RequestFailure failure) {
+            if (failure.is("lock-held") || LeaseRenewer.hasEnded(failure)) {
                 return Optional.empty();
             }
+            throw ParleyException.of(failure);
         }
     }
 

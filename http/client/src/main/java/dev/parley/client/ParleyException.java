@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.client.failover.RequestFailure;
 
 /** A call that did not succeed, and whether it changed something nevertheless. */
 public final class ParleyException extends RuntimeException {
@@ -34,8 +35,15 @@ public final class ParleyException extends RuntimeException {
         this(outcome, message, MissingNode.getInstance(), 0);
     }
 
-    static ParleyException unavailable(Outcome outcome, String message) {
-        return new ParleyException(outcome, message, MissingNode.getInstance(), 503);
+    static ParleyException of(RequestFailure failure) {
+        Outcome outcome = failure.isInDoubt() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
+        String message = String.valueOf(failure.getMessage());
+        if (failure.isTemporary()) {
+            return new ParleyException(outcome, "no node served in time: " + message, MissingNode.getInstance(), 503);
+        }
+        return failure.rejection()
+                .map(refusal -> new ParleyException(outcome, message, refusal.problem(), refusal.status()))
+                .orElseGet(() -> new ParleyException(outcome, message));
     }
 
     boolean isUnavailable() {

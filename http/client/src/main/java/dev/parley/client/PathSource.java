@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.config.BoundState;
+import dev.parley.client.failover.ChangeFeed;
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.RequestTimeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,14 +45,15 @@ final class PathSource implements BindingSource {
     public BoundState read(Duration timeout) {
         feed.ifPresent(ChangeFeed::close);
         String target = "/v1/config-watch?" + (isPrefix() ? "prefix=" : "path=") + ClientRequest.encode(path);
-        ChangeFeed opened = ChangeFeed.openWithState(nodes, target, timeout);
+        ChangeFeed opened = new ChangeFeed(nodes.failover(), target);
+        List<JsonNode> items = Nodes.call(() -> opened.openWithState(RequestTimeouts.within(timeout)));
         feed = Optional.of(opened);
         if (closed) {
             opened.close();
         }
         SortedMap<String, JsonNode> current = new TreeMap<>();
         long newest = 0;
-        for (JsonNode item : opened.next().orElseThrow().path("items")) {
+        for (JsonNode item : items) {
             current.put(item.path("path").asText(), item.path("value"));
             newest = Math.max(newest, item.path("mod_revision").asLong());
         }
@@ -62,8 +66,7 @@ final class PathSource implements BindingSource {
 
     @Override
     public Optional<BoundState> awaitChange() {
-        return feed.orElseThrow()
-                .next()
+        return nodes.nextChange(feed.orElseThrow())
                 .map(change ->
                         change.has("compacted_revision") ? read(nodes.settings().timeout()) : after(change));
     }

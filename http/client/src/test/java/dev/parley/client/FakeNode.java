@@ -42,6 +42,7 @@ final class FakeNode implements AutoCloseable {
             FakeNode node = new FakeNode(server, List.of(answers));
             server.setExecutor(node.threads);
             server.createContext("/", node::answer);
+            server.createContext("/readyz", of(200, "")::to);
             server.start();
             return node;
         } catch (IOException failure) {

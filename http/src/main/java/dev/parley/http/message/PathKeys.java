@@ -21,6 +21,18 @@ public final class PathKeys {
         return new Key(bytes);
     }
 
+    /** Refuses a path that a proxy has normalized, because it would name another key. Both paths are percent-encoded. */
+    public static void requireUnchanged(String sent, String received) {
+        if (!Percent.ofPath(sent)
+                .map(Bytes::wrap)
+                .equals(Percent.ofPath(received).map(Bytes::wrap))) {
+            throw Problem.of(
+                    ProblemType.MALFORMED_PATH,
+                    "A proxy changed the path " + sent + " to " + received
+                            + ". Configure the proxy to pass paths on unchanged.");
+        }
+    }
+
     /** Reads the beginning of keys, which has a star behind it, as in {@code orders/*}. @param raw percent-encoded, as it stands in the path */
     public static Bytes prefixOfPath(String raw) {
         Bytes written = ofPath(raw).bytes();

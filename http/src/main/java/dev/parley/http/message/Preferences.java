@@ -1,9 +1,10 @@
 package dev.parley.http.message;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 
-/** The header {@code Prefer}, RFC 7240. Only its preference {@code wait} is known. */
+/** The header {@code Prefer}, RFC 7240. Only its preferences {@code wait} and {@code respond-async} are known. */
 public final class Preferences {
     static final long WAIT_SECONDS_MAX = 300;
 
@@ -24,6 +25,14 @@ public final class Preferences {
             }
         }
         return Optional.empty();
+    }
+
+    /** The time after which the client prefers a 202 to waiting any longer; empty without {@code respond-async}. */
+    public static Optional<Duration> respondAsyncAfter(Request request) {
+        boolean isPreferred = request.headerLines("Prefer").stream()
+                .flatMap(line -> Arrays.stream(line.split(",")))
+                .anyMatch(preference -> preference.strip().equalsIgnoreCase("respond-async"));
+        return isPreferred ? Optional.of(wait(request).orElse(Duration.ZERO)) : Optional.empty();
     }
 
     private static Duration seconds(String text) {

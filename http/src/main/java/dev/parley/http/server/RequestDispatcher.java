@@ -193,6 +193,9 @@ final class RequestDispatcher {
             if (request.hasFragment()) {
                 throw Problem.of(ProblemType.MALFORMED_PATH, "A number sign in a path must be sent as %23.");
             }
+            if (request.hasHeader("Parley-Path")) {
+                PathKeys.requireUnchanged(request.header("Parley-Path").orElseThrow(), request.path());
+            }
         }
 
         private Trail beginTrail() {

@@ -1,12 +1,11 @@
 package dev.parley.http.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.lock.HeldGrant;
 import dev.parley.http.cli.lock.LockAcquisition;
 import dev.parley.http.cli.run.Watchdog;
 import java.io.IOException;
@@ -65,32 +64,29 @@ final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerato
 
     @Override
     public void run() {
-        JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, "");
-        var lease = new LeaseKeeper(endpoint, terminal, grant.path("lease").asText(), acquisition.ttl());
-        String fence = (limit == null ? "" : "semaphore/") + name + ":"
-                + grant.path("token").asText();
+        HeldGrant lease = acquisition.hold(endpoint, terminal, name, limit);
+        String fence = lease.fence();
         var released = new CountDownLatch(1);
         String mark = UUID.randomUUID().toString();
         try (Watchdog watchdog = Watchdog.ofLockHolder(mark)) {
-            lease.renewGrant(fence);
             Process running = start(fence, mark);
             watchdog.watch(running);
-            exitCode = awaitProgram(running, lease, fence, released);
+            exitCode = awaitProgram(running, lease, released);
         } catch (IOException missing) {
             throw new CommandFailure(ExitCode.FAILED, program.getFirst() + " cannot be run: " + missing.getMessage());
         } finally {
-            lease.revoke();
+            lease.close();
             released.countDown();
         }
     }
 
     /** @param released counted down when nothing is left to be done after the program */
-    private int awaitProgram(Process running, LeaseKeeper lease, String fence, CountDownLatch released) {
+    private int awaitProgram(Process running, HeldGrant lease, CountDownLatch released) {
         // A signal to this process ends the program first, and the lock after it.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> endBefore(running, released), "stop"));
         try {
-            while (!running.waitFor(lease.renewalInterval().toNanos(), TimeUnit.NANOSECONDS)) {
-                if (!lease.renewGrant(fence)) {
+            while (!running.waitFor(50, TimeUnit.MILLISECONDS)) {
+                if (lease.lost().isDone()) {
                     throw new CommandFailure(
                             ExitCode.FAILED, "the lock " + name + " was lost, and the program was ended");
                 }

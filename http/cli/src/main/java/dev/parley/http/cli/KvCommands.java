@@ -2,6 +2,7 @@ package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
@@ -18,6 +19,7 @@ import dev.parley.http.cli.keys.KeyRestoreCommand;
 import dev.parley.http.cli.keys.KeyValueLines;
 import dev.parley.http.cli.keys.TxnCommand;
 import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.lease.ServiceRegistration;
 import dev.parley.http.cli.output.ColumnListing;
 import dev.parley.http.cli.output.Listing;
 import dev.parley.http.cli.request.PagedListing;
@@ -130,7 +132,7 @@ final class KvCommands {
             }
             answer.header("Content-Type").ifPresent(type -> item.put("content_type", type));
             number(item, "create_revision", answer.header("Parley-Create-Revision"));
-            number(item, "mod_revision", answer.header("ETag").map(tag -> tag.replace("\"", "")));
+            number(item, "mod_revision", answer.header("ETag").map(NodeResponse::unquote));
             number(item, "version", answer.header("Parley-Version"));
             answer.header("Parley-Lease").ifPresent(lease -> item.put("lease", lease));
             return item;
@@ -200,17 +202,14 @@ final class KvCommands {
             Duration life = keepAlive ? LeaseKeeper.duration("--ttl", ttl) : Duration.ZERO;
             String query = (ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl))
                     + (lease.isEmpty() ? "" : "?lease=" + Endpoint.encode(lease));
-            var answer = ask("PUT", path(key) + query, content(spec, 1, value), headers);
-            if (!keepAlive) {
+            byte[] body = content(spec, 1, value);
+            if (keepAlive) {
+                new ServiceRegistration(endpoint, terminal, key, body, life)
+                        .keep(headers, answer -> print(answer, revision(answer)));
+            } else {
+                var answer = ask("PUT", path(key) + query, body, headers);
                 print(answer, revision(answer));
-                return;
             }
-            var held = new LeaseKeeper(
-                    endpoint, terminal, answer.json().path("lease").asText(), life);
-            held.revokeAfter(() -> {
-                print(answer, revision(answer));
-                held.keepAlive();
-            });
         }
 
         private static String revision(NodeAnswer answer) {

@@ -1,6 +1,7 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.ProofCheck.Root;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
@@ -83,7 +84,7 @@ final class ProveCommand extends AskingCommand {
     }
 
     private static long number(NodeAnswer answer, String header) {
-        String text = answer.header(header).orElse("").replace("\"", "");
+        String text = NodeResponse.unquote(answer.header(header).orElse(""));
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException malformed) {

@@ -9,6 +9,7 @@ import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.NodeRequest;
 import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.http.cli.client.UrlExchange;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
@@ -65,6 +66,17 @@ final class NodeRequestTest {
                     exchange.sendResponseHeaders(status, body.length());
                     exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
                 }
+            }
+        });
+        // On a slow machine, a command probes the node while it waits.
+        server.createContext("/readyz", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, -1);
+            }
+        });
+        server.createContext("/livez", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, -1);
             }
         });
         server.start();
@@ -132,20 +144,22 @@ final class NodeRequestTest {
         assertEquals("hello", out.toString());
         assertEquals(ExitCode.OK, run(gone + "," + address(right), "kv", "put", "k", "1"), err.toString());
         assertEquals(List.of("PUT 200"), asked);
-        assertEquals(ExitCode.UNAVAILABLE, run(gone + "," + gone, "kv", "get", "k"));
-        assertTrue(err.toString().endsWith("; before it, http://" + gone + " did not serve either\n"), err.toString());
+        assertEquals(ExitCode.UNAVAILABLE, run(gone + ",http://" + gone + "/b", "kv", "get", "k"));
+        assertTrue(
+                err.toString().contains(gone + "; no node answers at http://" + gone + "/b; start one"),
+                err.toString());
     }
 
     @Test
-    void aReadGoesOnAtTheNextNodeAndAWriteThatMayHaveHappenedDoesNot() throws IOException {
+    void onlyARequestThatIsSafeToRepeatGoesOnAtTheNextNode() throws IOException {
         HttpServer starting = server(503, "{}");
         HttpServer broken = server(0, "");
         try {
             String all = address(starting) + "," + address(broken) + "," + address(right);
             assertEquals(ExitCode.OK, run(all, "kv", "get", "k"), err.toString());
             assertEquals("GET 200", asked.getLast());
-            assertEquals(ExitCode.UNAVAILABLE, run(address(broken) + "," + address(right), "kv", "put", "k", "1"));
-            assertEquals(List.of("PUT 0"), asked);
+            assertEquals(ExitCode.UNAVAILABLE, run(address(broken) + "," + address(right), "members", "promote", "n2"));
+            assertEquals(List.of("POST 0"), asked);
             assertTrue(err.toString().endsWith("; whether the command took effect is unknown\n"), err.toString());
         } finally {
             starting.stop(0);
@@ -218,6 +232,6 @@ final class NodeRequestTest {
         var node = NodeUrl.parse("node.example:7070").orElseThrow();
         assertEquals(
                 "no host is known by the name in http://node.example:7070; name a node with --endpoint",
-                NodeRequest.sentence(node, new UnknownHostException("node.example")));
+                UrlExchange.describeUnreachable(node, new UnknownHostException("node.example")));
     }
 }

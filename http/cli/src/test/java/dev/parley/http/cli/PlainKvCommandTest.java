@@ -37,7 +37,8 @@ final class PlainKvCommandTest {
         server.createContext("/", exchange -> {
             try (exchange) {
                 requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                        + new TreeMap<>(exchange.getRequestHeaders()) + " "
+                        + new TreeMap<>(exchange.getRequestHeaders()).toString().replaceAll("\\p{XDigit}{32}", "random")
+                        + " "
                         + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
                 byte[] body = "{\"title\":\"No such key\"}".getBytes(UTF_8);
                 exchange.getResponseHeaders().add("Parley-Revision", "7");

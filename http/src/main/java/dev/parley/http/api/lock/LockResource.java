@@ -17,6 +17,7 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
@@ -86,22 +87,30 @@ public final class LockResource implements Resource {
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         LockBody body = JsonObject.read(request, content, object -> LockBody.of(name, object));
         LockCommand.Acquire command = body.command();
+        Optional<Duration> round = Preferences.respondAsyncAfter(request);
         Result result = request.replica().submit(companions.submission(command, request, content), timeout);
         long attempts = 1;
         while (result instanceof Result.Decided(Outcome.Replayed(long at, Outcome.LockQueued first), long now)) {
+            if (request.isClientGone()) {
+                // A node that was paused must not take the place from the request that has replaced this one.
+                throw new Request.ClientGone(new EOFException("the client hung up before its request was served"));
+            }
             long lease = first.waiter().claim().lease();
             Result taken = request.replica().submit(companions.following(command.under(lease)), timeout);
             if (!isOver(command, taken)) {
-                return Outcomes.again(() -> answer(request, body, asFirst(taken), timeout));
+                return Outcomes.again(() -> answer(request, body, round, asFirst(taken), timeout));
             }
             result = request.replica().submit(companions.part(command, request, content, attempts++), timeout);
         }
-        return answer(request, body, result, timeout);
+        return answer(request, body, round, result, timeout);
     }
 
-    private Answer answer(ApiRequest request, LockBody body, Result result, Duration timeout) {
+    private Answer answer(
+            ApiRequest request, LockBody body, Optional<Duration> round, Result result, Duration timeout) {
         return result instanceof Result.Decided(Outcome.LockQueued queued, long at)
-                ? await(request, new Queued(body.command(), queued, body.patience(), timeout, () -> isOver(request)))
+                ? await(
+                        request,
+                        new Queued(body.command(), queued, body.patience(), round, timeout, () -> isOver(request)))
                 : Outcomes.answer(result, Outcomes.Asked.of(body.command()));
     }
 
@@ -113,6 +122,11 @@ public final class LockResource implements Resource {
     private Answer await(ApiRequest request, Queued queued) {
         LockWait waiting = new LockWait(request.replica(), nanos, stopping);
         return switch (request.waits().during(() -> waiting.await(queued))) {
+            case Ended.StillQueued(long lease) -> stillQueued(lease);
+            // The grant belongs to another request, which could still give it back. The client's next round claims it.
+            case Ended.Granted(Outcome.LockGranted grant, long revision)
+            when !grant.fresh() && queued.round().isPresent() ->
+                stillQueued(grant.holder().claim().lease());
             case Ended.Granted(Outcome.LockGranted grant, long revision) ->
                 LockAnswers.granted(grant, revision, queued.command());
             case Ended.Withdrawn(Result.Decided withdrawal) ->
@@ -133,6 +147,12 @@ public final class LockResource implements Resource {
                         ? new Request.ClientGone(new EOFException("the client hung up while it waited for a lock"))
                         : Outcomes.refusal(Replica.Refusal.NO_RIGHT);
         };
+    }
+
+    private static Answer stillQueued(long lease) {
+        JsonWriter json = new JsonWriter(64);
+        json.object().name("lease").text(Long.toString(lease));
+        return Answer.json(202, json.end());
     }
 
     /** Whether a request that waited has ended, and the lease that was made for it. What it asked for is asked anew then. */

@@ -2,11 +2,15 @@ package dev.parley.http.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.failover.ChangeFeed;
+import dev.parley.client.failover.RequestFailure;
+import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
 import dev.parley.http.cli.output.PrintingCommand;
 import dev.parley.http.cli.output.WaitNotice;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
@@ -17,6 +21,9 @@ import picocli.CommandLine.ParameterException;
 /** A command that asks a running node and prints what it says. */
 public abstract class AskingCommand extends PrintingCommand {
     public static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
+
+    /** A watch outlasts an election or the restart of its only node, and ends if the cluster stays away for longer. */
+    private static final Duration RESUME_WITHIN = Duration.ofSeconds(30);
 
     @Mixin
     protected final Endpoint endpoint = new Endpoint();
@@ -64,23 +71,23 @@ public abstract class AskingCommand extends PrintingCommand {
     @SuppressWarnings("try") // the first change ends the wait early
     public final void follow(String path, long from, long count, String... columns) {
         Listing changes = Listing.lines(JsonNode::toString, columns);
-        String at = from > 0 ? "&from=" + from : "";
         long left = count;
-        try (var notice = WaitNotice.start(terminal, "changes; Ctrl-C stops watching")) {
+        try (var notice = WaitNotice.start(terminal, "changes; Ctrl-C stops watching");
+                var feed = new ChangeFeed(endpoint.failover(terminal), path + "&prev")) {
+            feed.open(Math.max(from, 0), RequestTimeouts.onePass(NodeRequest.ANSWERS_WITHIN));
             while (left > 0) {
-                JsonNode page = ask(
-                                "GET", path + "&prev&wait=30s" + at, new byte[0], Map.of("Accept", "application/json"))
-                        .json();
+                terminal.requireWritten();
+                JsonNode revision =
+                        feed.next(RequestTimeouts.within(RESUME_WITHIN)).orElseThrow();
                 List<JsonNode> events =
-                        page.path("events").valueStream().limit(left).toList();
-                if (!events.isEmpty()) {
-                    notice.close();
-                }
+                        revision.path("events").valueStream().limit(left).toList();
+                notice.close();
                 print(events, changes);
                 terminal.out().flush();
                 left -= events.size();
-                at = "&from=" + page.path("next").asLong();
             }
+        } catch (RequestFailure failure) {
+            throw FailureMessages.of(failure);
         }
     }
 

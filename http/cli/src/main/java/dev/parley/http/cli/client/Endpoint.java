@@ -3,6 +3,7 @@ package dev.parley.http.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.failover.Failover;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.http.cli.console.CommandFailure;
@@ -10,6 +11,7 @@ import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.console.OutputLost;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.WaitNotice;
 import dev.parley.http.message.ProblemType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -165,7 +167,15 @@ public final class Endpoint implements SharedJson {
             Duration answersWithin) {
         terminal.requireWritten();
         return new NodeRequest(nodes(terminal), method, path, body, withProof(terminal, headers), answersWithin)
-                .send(terminal, NodeAnswer::read, Endpoint::refused);
+                .fetch(terminal);
+    }
+
+    /** Access to the nodes for leases, locks and streams. Use {@link FailureMessages} to report its failures. */
+    public Failover failover(Terminal terminal) {
+        return NodeRequest.failover(
+                nodes(terminal),
+                new UrlConnectionTransport(
+                        Optional.empty(), () -> withProof(terminal, Map.of()), subject -> WaitNotice.none()));
     }
 
     /** Adds the token of the access file, unless the request has its own. */
@@ -189,9 +199,9 @@ public final class Endpoint implements SharedJson {
                         terminal,
                         answer -> {
                             try (OutputStream out = new OnDisk(file)) {
-                                copy.run(answer.getInputStream(), out);
+                                copy.run(answer.stream(), out);
                             }
-                            return NodeAnswer.headers(answer);
+                            return answer.headers();
                         },
                         Endpoint::refused);
     }
@@ -240,7 +250,7 @@ public final class Endpoint implements SharedJson {
     /** The failure for an error response, in the words of its problem document. */
     public static CommandFailure refused(NodeRequest.Refusal refusal) {
         int status = refusal.status();
-        int exitCode = status == 503 || status == 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
+        int exitCode = status >= 502 && status <= 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
         JsonNode body = status == 401 && refusal.body().length == 0 ? unauthenticated() : readJson(refusal.body());
         if (!(body instanceof ObjectNode problem)) {
             return new CommandFailure(exitCode, "HTTP " + status);

@@ -1,29 +1,18 @@
 package dev.parley.http.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** What a node answered that did what it was asked to. */
 public record NodeAnswer(HttpHeaders headers, byte[] body) {
-    public static NodeAnswer read(HttpURLConnection answer) throws IOException {
-        return new NodeAnswer(headers(answer), answer.getInputStream().readAllBytes());
-    }
-
-    public static HttpHeaders headers(HttpURLConnection answer) {
-        Map<String, List<String>> fields = new HashMap<>(answer.getHeaderFields());
-        // The status line, which has no name.
-        fields.keySet().removeIf(Objects::isNull);
-        return HttpHeaders.of(fields, (name, value) -> true);
+    public static NodeAnswer read(NodeResponse answer) throws IOException {
+        return new NodeAnswer(answer.headers(), answer.stream().readAllBytes());
     }
 
     public Optional<String> header(String name) {

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.lease;
 
+import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
@@ -8,6 +9,7 @@ import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
 import dev.parley.http.cli.request.PagedListing;
+import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -108,7 +110,9 @@ public final class LeaseCommands extends CommandGroup {
             String ttl = lease.json().path("ttl").asText();
             print(lease, "renewed " + id + " for " + ttl);
             if (!once) {
-                new LeaseKeeper(endpoint, terminal, id, LeaseKeeper.duration("the lease's ttl", ttl)).keepAlive();
+                Duration life = LeaseKeeper.duration("the lease's ttl", ttl);
+                new LeaseKeeper(terminal, new LeaseRenewer(endpoint.failover(terminal), id, life, ""), life)
+                        .keepAlive();
             }
         }
     }

@@ -2,13 +2,15 @@ package dev.parley.http.cli.lock;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.failover.LockWaiter;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.lease.SignalCleanup;
+import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,22 +59,30 @@ final class CampaignCommand extends AskingCommand {
                 .createObjectNode()
                 .put("candidate", candidate.isEmpty() ? LockAcquisition.processName() : candidate)
                 .put("value", value);
-        JsonNode grant = acquisition.acquire(endpoint, terminal, "election", name, request, lease);
+        var claim = new LockAcquisition.Claim("election", name, request);
         if (lease.isEmpty()) {
-            var held = new LeaseKeeper(endpoint, terminal, grant.path("lease").asText(), acquisition.ttl());
-            held.revokeAfter(() -> lead(grant, held));
+            lead(acquisition.hold(endpoint, terminal, claim));
         } else {
+            JsonNode grant = acquisition.acquire(endpoint, terminal, claim, lease, LockWaiter::acquire);
             print(grant, grant.path("token").asText());
         }
     }
 
-    private void lead(JsonNode grant, LeaseKeeper held) {
-        String token = grant.path("token").asText();
-        held.renewGrant("election/" + name + ":" + token);
-        print(grant, token);
-        while (held.awaitNextRenewal()) {
-            if (!held.renewGrant("election/" + name + ":" + token)) {
-                throw new CommandFailure(ExitCode.FAILED, "the leadership of " + name + " was lost");
+    /** A lost leadership is left to expire. Revoking it could elect a successor before this command has exited. */
+    @SuppressWarnings("try") // The cleanup only needs to be closed.
+    private void lead(HeldGrant held) {
+        var lost = new CountDownLatch(1);
+        held.lost().thenRun(lost::countDown);
+        try (var cleanup = new SignalCleanup(held::close)) {
+            print(held.json(), held.json().path("token").asText());
+            terminal.requireWritten();
+            lost.await();
+            throw new CommandFailure(ExitCode.FAILED, "the leadership of " + name + " was lost");
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } finally {
+            if (!held.lost().isDone()) {
+                held.close();
             }
         }
     }

@@ -109,7 +109,7 @@ public final class ElectionCommands extends CommandGroup {
         public void run() {
             requireCount(spec, "--count", count);
             Listing leaders = ColumnListing.of("leader.token", "leader.candidate", "leader.value");
-            ServerSentEvents.read(
+            ServerSentEvents.readStates(
                     endpoint, terminal, path(name) + "/watch", count, state -> print(List.of(state), leaders));
         }
     }

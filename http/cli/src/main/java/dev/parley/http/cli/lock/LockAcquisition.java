@@ -2,25 +2,26 @@ package dev.parley.http.cli.lock;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.client.failover.LockWaiter;
+import dev.parley.client.failover.RequestFailure;
+import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.FailureMessages;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.HostName;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.lease.SignalCleanup;
 import dev.parley.http.cli.output.WaitNotice;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags and the request with which a command acquires a lock, a semaphore's permit or a leadership. */
 public final class LockAcquisition {
-    /** The longest time that a node lets one request wait. */
-    private static final Duration ROUND = Duration.ofMinutes(5);
-
     private static final Duration FOREVER = Duration.ofDays(36_500);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
@@ -58,45 +59,59 @@ public final class LockAcquisition {
      * @param lease an existing lease, or empty for a new one
      */
     public JsonNode lock(Endpoint endpoint, Terminal terminal, String name, @Nullable Long limit, String lease) {
-        ObjectNode request = Endpoint.JSON.createObjectNode().put("owner", processName());
-        if (limit != null) {
-            request.put("limit", limit);
-        }
-        return acquire(endpoint, terminal, limit == null ? "lock" : "semaphore", name, request, lease);
+        return acquire(endpoint, terminal, Claim.ofLock(name, limit), lease, LockWaiter::acquire);
+    }
+
+    /** Like {@link #lock}, and keeps the grant alive. */
+    public HeldGrant hold(Endpoint endpoint, Terminal terminal, String name, @Nullable Long limit) {
+        return hold(endpoint, terminal, Claim.ofLock(name, limit));
+    }
+
+    HeldGrant hold(Endpoint endpoint, Terminal terminal, Claim claim) {
+        return new HeldGrant(terminal, acquire(endpoint, terminal, claim, "", LockWaiter::hold), ttl());
     }
 
     /** @param kind lock, semaphore or election */
-    @SuppressWarnings("try") // The notice only needs to be closed.
-    JsonNode acquire(Endpoint endpoint, Terminal terminal, String kind, String name, ObjectNode request, String lease) {
-        if (lease.isEmpty()) {
-            request.put("ttl", ttl().toMillis() + "ms");
-        } else if (ttl == null) {
-            request.put("lease", lease);
-        } else {
+    record Claim(String kind, String name, ObjectNode request) {
+        static Claim ofLock(String name, @Nullable Long limit) {
+            ObjectNode request = Endpoint.JSON.createObjectNode().put("owner", processName());
+            return limit == null
+                    ? new Claim("lock", name, request)
+                    : new Claim("semaphore", name, request.put("limit", limit));
+        }
+
+        String subject() {
+            return "the " + kind + " " + name;
+        }
+    }
+
+    @SuppressWarnings("try") // The notice and the cleanup only need to be closed.
+    <T> T acquire(
+            Endpoint endpoint,
+            Terminal terminal,
+            Claim claim,
+            String lease,
+            BiFunction<LockWaiter, Duration, T> operation) {
+        if (!lease.isEmpty() && ttl != null) {
             throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease exclude each other");
         }
+        ObjectNode request =
+                lease.isEmpty() ? claim.request() : claim.request().deepCopy().put("lease", lease);
+        var waiter = new LockWaiter(
+                endpoint.failover(terminal),
+                claim.kind(),
+                claim.name(),
+                request,
+                ttl(),
+                RequestTimeouts.onePass(RESPONSE_TIMEOUT));
         Duration timeout = wait.isEmpty() ? FOREVER : LeaseKeeper.duration("--wait", wait);
-        String path = "/v1/" + kind + "s/" + Endpoint.encodeName(name);
-        long began = System.nanoTime();
-        while (true) {
-            Duration left = timeout.minusNanos(System.nanoTime() - began);
-            Duration round = left.isNegative() ? Duration.ZERO : left.compareTo(ROUND) < 0 ? left : ROUND;
-            byte[] body =
-                    request.put("wait", round.toMillis() + "ms").toString().getBytes(StandardCharsets.UTF_8);
-            try (var notice = WaitNotice.start(terminal, "the " + kind + " " + name)) {
-                return endpoint.ask(terminal, "POST", path, body, AskingCommand.JSON, round.plus(RESPONSE_TIMEOUT))
-                        .json();
-            } catch (CommandFailure refused) {
-                if (!refused.problem().path("type").asText().endsWith("lock-held")) {
-                    throw refused;
-                }
-                if (left.compareTo(ROUND) <= 0) {
-                    throw refused.withMessage(
-                            kind.equals("election")
-                                    ? "another candidate leads the election " + name
-                                    : "others hold the " + kind + " " + name);
-                }
-            }
+        try (var notice = WaitNotice.start(terminal, claim.subject());
+                var cleanup = new SignalCleanup(waiter::withdraw)) {
+            return operation.apply(waiter, timeout);
+        } catch (RequestFailure refused) {
+            CommandFailure failure = FailureMessages.of(refused);
+            String others = claim.kind().equals("election") ? "another candidate leads " : "others hold ";
+            throw refused.is("lock-held") ? failure.withMessage(others + claim.subject()) : failure;
         }
     }
 }

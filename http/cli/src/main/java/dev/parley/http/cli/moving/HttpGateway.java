@@ -50,7 +50,7 @@ public record HttpGateway(
         try {
             return request.send(
                     answer -> {
-                        try (JsonParser messages = Endpoint.JSON.createParser(answer.getInputStream())) {
+                        try (JsonParser messages = Endpoint.JSON.createParser(answer.stream())) {
                             return reader.read(new Messages(messages));
                         } catch (UncheckedIOException broken) {
                             throw broken.getCause();

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.run;
 
+import dev.parley.client.failover.Failover;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.CommandFailure;
@@ -17,7 +18,6 @@ final class ConfigFeed implements AutoCloseable {
     static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration LONG_POLL = Duration.ofSeconds(30);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /** Longer, because refusals are audited and take a person to resolve. */
@@ -32,7 +32,7 @@ final class ConfigFeed implements AutoCloseable {
 
     private @Nullable ProgramConfig newest;
     private @Nullable CommandFailure lastFailure;
-    private int failuresInARow;
+
     private boolean isProgramStarted;
 
     /** Of the feed's own thread; empty before the first answer. */
@@ -76,7 +76,7 @@ final class ConfigFeed implements AutoCloseable {
     }
 
     synchronized boolean haveAllNodesFailed() {
-        return failuresInARow >= nodes.count();
+        return lastFailure != null;
     }
 
     synchronized String outageCause() {
@@ -129,8 +129,9 @@ final class ConfigFeed implements AutoCloseable {
         if (!etag.isEmpty()) {
             headers.put("If-None-Match", etag);
             if (!haveAllNodesFailed()) {
-                headers.put("Prefer", "wait=" + LONG_POLL.toSeconds());
-                timeout = timeout.plus(LONG_POLL);
+                Duration wait = Failover.longPoll(nodes.count());
+                headers.put("Prefer", "wait=" + wait.toSeconds());
+                timeout = timeout.plus(wait);
             }
         } else if (options.cache().isPresent() && !haveAllNodesFailed()) {
             // A node that hangs must leave the others their turn before the cache is used.
@@ -149,7 +150,6 @@ final class ConfigFeed implements AutoCloseable {
         if (haveAllNodesFailed()) {
             log.accept("the configuration can be read again");
         }
-        failuresInARow = 0;
         lastFailure = null;
         changed.ifPresent(config -> newest = config);
     }
@@ -159,14 +159,10 @@ final class ConfigFeed implements AutoCloseable {
         boolean isRefusal = !ConfigNodes.isTemporary(failure);
         boolean isNewRefusal = isRefusal && refusal().isEmpty();
         lastFailure = failure;
-        failuresInARow = isRefusal ? nodes.count() : Math.min(failuresInARow + 1, nodes.count());
-        if (isProgramStarted && (isNewRefusal || (!wasFailing && haveAllNodesFailed()))) {
+        if (isProgramStarted && (isNewRefusal || !wasFailing)) {
             log.accept("the program keeps its configuration, because changes cannot be read: " + failure.getMessage());
         }
-        if (isRefusal) {
-            return REFUSAL_DELAY;
-        }
-        return haveAllNodesFailed() ? RETRY_DELAY.dividedBy(nodes.count()) : Duration.ZERO;
+        return isRefusal ? REFUSAL_DELAY : RETRY_DELAY;
     }
 
     /** From now on failures are logged. Before, they decide how the program starts, and the caller says so. */

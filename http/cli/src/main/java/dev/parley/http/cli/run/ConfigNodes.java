@@ -11,14 +11,10 @@ import dev.parley.http.cli.output.WaitNotice;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 
-/**
- * The nodes that {@code run} talks to. Other commands begin with the first node for each request; {@code run} stays with a node that
- * serves, because a first node that hangs would otherwise delay every change and every report. Thread-safe.
- */
+/** The nodes that {@code run} talks to, silently and with certificates that may be renewed meanwhile. Thread-safe. */
 final class ConfigNodes {
     private final Map<String, String> environment;
 
@@ -27,7 +23,7 @@ final class ConfigNodes {
 
     private final Terminal user;
     private final List<NodeUrl> nodes;
-    private final AtomicInteger current = new AtomicInteger();
+    private final Endpoint endpoint;
 
     /** @param nodes from {@link Endpoint#nodes(Terminal)}, which has also loaded the certificates */
     ConfigNodes(Terminal terminal, List<NodeUrl> nodes) {
@@ -41,6 +37,7 @@ final class ConfigNodes {
                 terminal.err(),
                 Map.of(AccessFile.VARIABLE, environment.getOrDefault(AccessFile.VARIABLE, "")));
         this.nodes = nodes;
+        this.endpoint = Endpoint.at(nodes.stream().map(NodeUrl::toString).collect(Collectors.joining(",")));
     }
 
     /** Only the first read keeps the user waiting. The requests themselves are silent, because the program shares the terminal. */
@@ -55,16 +52,12 @@ final class ConfigNodes {
         return nodes.size();
     }
 
-    /** Asks one node. If it fails with {@link #isTemporary}, the next request goes to the next node. */
+    /** @param timeout for each node */
     NodeAnswer ask(String method, String path, byte[] body, Map<String, String> headers, Duration timeout) {
-        int index = current.get();
         try {
-            return Endpoint.at(nodes.get(index).toString()).ask(terminal, method, path, body, headers, timeout);
+            return endpoint.ask(terminal, method, path, body, headers, timeout);
         } catch (CommandFailure failure) {
-            if (isTemporary(failure)) {
-                current.compareAndSet(index, (index + 1) % nodes.size());
-            }
-            if (nodes.get(index).isTls()) {
+            if (nodes.stream().anyMatch(NodeUrl::isTls)) {
                 reloadCertificates();
             }
             throw failure;
@@ -86,6 +79,6 @@ final class ConfigNodes {
         return failure.exitCode() == ExitCode.UNAVAILABLE
                 || failure.status() >= 500
                 || failure.status() == 429
-                || String.valueOf(failure.getMessage()).matches("HTTP (5\\d\\d|429)");
+                || String.valueOf(failure.getMessage()).matches("HTTP (5\\d\\d|429)(;.*)?");
     }
 }

@@ -1,0 +1,136 @@
+package dev.parley.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.ParleyException.Outcome;
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.NodeTransport;
+import dev.parley.client.failover.RequestTimeouts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Sends the Java client's requests with {@link HttpClient}, which keeps connections open for later requests. */
+final class HttpClientTransport implements NodeTransport {
+    private static final int ACCESS_FILE_BYTES_MAX = 64 << 10;
+
+    private final ClientSettings settings;
+    private final CurrentHttpClient http;
+
+    HttpClientTransport(ClientSettings settings) {
+        this.settings = settings;
+        http = new CurrentHttpClient(settings.files().tls(), () -> HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(RequestTimeouts.within(settings.timeout()).attempt()));
+    }
+
+    @Override
+    public Exchange prepare(URI node, ClientRequest request, Duration timeout) {
+        SendGate gate = new SendGate(request.body());
+        HttpRequest.Builder builder =
+                HttpRequest.newBuilder(URI.create(node + request.target())).method(request.method(), gate);
+        request.headers().forEach(builder::setHeader);
+        builder.setHeader("Parley-Client", identity());
+        settings.files().access().ifPresent(file -> builder.setHeader("Authorization", authorization(file)));
+        return new PooledExchange(node, builder.build(), gate);
+    }
+
+    @Override
+    public JsonNode parse(byte[] text) {
+        return NodeReply.parsed(text);
+    }
+
+    @Override
+    public String newIdempotencyKey() {
+        return UUID.randomUUID().toString();
+    }
+
+    private final class PooledExchange implements Exchange {
+        private final URI node;
+        private final HttpRequest request;
+        private final SendGate gate;
+        private volatile InputStream body = InputStream.nullInputStream();
+        private volatile boolean neverConnected;
+        private volatile boolean closed;
+
+        PooledExchange(URI node, HttpRequest request, SendGate gate) {
+            this.node = node;
+            this.request = request;
+            this.gate = gate;
+        }
+
+        @Override
+        public Head send() throws IOException, InterruptedException {
+            try {
+                // sendAsync would depend on the common pool, which the application may keep busy.
+                HttpResponse<InputStream> response = http.get().send(request, BodyHandlers.ofInputStream());
+                body = response.body();
+                if (closed) {
+                    body.close();
+                }
+                return new Head(response.statusCode(), response.headers(), body);
+            } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException failure) {
+                neverConnected = true;
+                throw failure;
+            }
+        }
+
+        @Override
+        public boolean cancelIfUnsent() {
+            return gate.closeIfUnsent() || neverConnected;
+        }
+
+        @Override
+        public String describe(IOException failure) {
+            boolean isLate = failure instanceof SocketTimeoutException;
+            if (cancelIfUnsent()) {
+                return "no connection to " + node + (isLate ? " in time" : " (" + failure + ")");
+            }
+            return isLate ? node + " did not answer in time" : "the connection to " + node + " broke (" + failure + ")";
+        }
+
+        @Override
+        public void close() throws IOException {
+            closed = true;
+            body.close();
+        }
+    }
+
+    /** {@code web-17,version=3,zone=a} */
+    private String identity() {
+        return settings.name()
+                + settings.labels().entrySet().stream()
+                        .map(label -> "," + label.getKey() + "=" + label.getValue())
+                        .sorted()
+                        .collect(Collectors.joining());
+    }
+
+    private static String authorization(Path file) {
+        String beginning = "Authorization: ";
+        try (InputStream in = Files.newInputStream(file)) {
+            String line = SavedText.ascii(in.readNBytes(ACCESS_FILE_BYTES_MAX))
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip();
+            if (line.startsWith(beginning + "Bearer ")) {
+                return line.substring(beginning.length());
+            }
+        } catch (IOException unreadable) {
+            throw new ParleyException(Outcome.NOT_APPLIED, "the access file cannot be read (" + unreadable + ")");
+        }
+        throw new ParleyException(Outcome.NOT_APPLIED, file + " must hold one line: " + beginning + "Bearer parley_…");
+    }
+}

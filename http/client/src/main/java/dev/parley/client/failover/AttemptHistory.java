@@ -1,0 +1,58 @@
+package dev.parley.client.failover;
+
+import dev.parley.client.failover.RequestFailure.Reason;
+import dev.parley.client.failover.RequestFailure.Rejection;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The failed attempts of one request: what went wrong at each node, and whether a write may have been applied. */
+final class AttemptHistory {
+    private final ClientRequest request;
+    private final NodeTransport transport;
+    private final Map<URI, String> causes = new LinkedHashMap<>();
+    private @Nullable Rejection rejection;
+    private @Nullable URI rejectedBy;
+    private boolean inDoubt;
+
+    AttemptHistory(ClientRequest request, NodeTransport transport) {
+        this.request = request;
+        this.transport = transport;
+    }
+
+    /** @throws RequestFailure if the request must not be sent again */
+    void add(URI node, Attempt attempt) {
+        inDoubt |= request.changes() && attempt.isInDoubt();
+        if (attempt instanceof Attempt.Answered answered) {
+            byte[] body = answered.response().body();
+            rejection = new Rejection(answered.response().status(), body, transport.parse(body));
+            rejectedBy = node;
+            if (!answered.isTemporary()) {
+                throw new RequestFailure(
+                        Reason.REFUSED, rejection.summary(), inDoubt && !answered.coversEarlierAttempts(), rejection);
+            }
+            causes.put(node, node + " answered " + rejection.summary());
+        } else if (attempt instanceof Attempt.Unanswered unanswered) {
+            causes.put(node, unanswered.description());
+        }
+        if (inDoubt && !request.isRepeatable()) {
+            throw failure(Reason.UNAVAILABLE);
+        }
+    }
+
+    boolean isInDoubt() {
+        return inDoubt;
+    }
+
+    boolean includes(URI node) {
+        return causes.containsKey(node);
+    }
+
+    RequestFailure failure(Reason reason) {
+        Map<URI, String> others = new LinkedHashMap<>(causes);
+        others.remove(rejectedBy);
+        return new RequestFailure(
+                reason, String.join("; ", causes.values()), inDoubt, rejection, String.join("; ", others.values()));
+    }
+}

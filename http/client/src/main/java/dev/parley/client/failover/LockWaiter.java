@@ -1,0 +1,177 @@
+package dev.parley.client.failover;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for a lock, a semaphore's permit or a leadership, and keeps its place in the queue when nodes or connections fail.
+ *
+ * <p>The place belongs to a lease. With {@code Prefer: respond-async}, a node responds to a queued request with 202 and that lease. From
+ * then on the waiter renews the lease and asks again in rounds of a few seconds, which any node can serve and no proxy finds too long.
+ * An older node ignores the preference and holds the first request, whose idempotency key lets a retry take over the place.
+ */
+public final class LockWaiter {
+    /** The longest wait that a node accepts in one request. */
+    private static final Duration WAIT_MAX = Duration.ofMinutes(5);
+
+    private static final long ROUND_SECONDS_MAX = 10;
+    private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofSeconds(3);
+    private static final int QUEUED = 202;
+
+    /** A grant whose lease has just been renewed. @param fence the value for the header {@code Parley-Fence} */
+    public record Grant(JsonNode json, String fence, LeaseRenewer lease) {}
+
+    private final Failover failover;
+    private final String path;
+    private final String fencePrefix;
+    private final ObjectNode claim;
+    private final Duration ttl;
+    private final RequestTimeouts timeouts;
+
+    /** The request that enters the queue. It is repeated unchanged until a node has answered it. */
+    private @Nullable ClientRequest entry;
+
+    private volatile @Nullable LeaseRenewer place;
+    private volatile boolean withdrawn;
+    private boolean hasQueued;
+
+    /**
+     * @param kind lock, semaphore or election
+     * @param claim the request's body without {@code ttl} and {@code wait}; if it names a lease, the caller keeps that lease alive
+     * @param timeouts the limits of an ordinary request
+     */
+    public LockWaiter(
+            Failover failover, String kind, String name, ObjectNode claim, Duration ttl, RequestTimeouts timeouts) {
+        this.failover = failover;
+        this.path = "/v1/" + kind + "s/" + ClientRequest.encode(name);
+        this.fencePrefix = (kind.equals("lock") ? "" : kind + "/") + name + ":";
+        this.claim = claim;
+        this.ttl = ttl;
+        this.timeouts = timeouts;
+    }
+
+    /** Like {@link #acquire}, and then renews the lease, because the grant may have been made long before its response arrived. */
+    public Grant hold(Duration wait) {
+        long began = System.nanoTime();
+        while (true) {
+            JsonNode grant = acquire(remaining(wait, began));
+            String fence = fencePrefix + grant.path("token").asText();
+            var lease = new LeaseRenewer(failover, grant.path("lease").asText(), ttl, fence);
+            place = lease;
+            try {
+                lease.renew(timeouts.isOnePass() ? timeouts.attempt() : timeouts.total());
+                return new Grant(grant, fence, lease);
+            } catch (RequestFailure failure) {
+                recover(failure, remaining(wait, began));
+            }
+        }
+    }
+
+    /**
+     * Returns the node's description of the grant.
+     *
+     * @throws RequestFailure with {@code lock-held} if others held the lock for the whole wait
+     */
+    public JsonNode acquire(Duration wait) {
+        long began = System.nanoTime();
+        int failures = 0;
+        while (true) {
+            try {
+                LeaseRenewer queued = place;
+                NodeResponse response =
+                        queued == null ? enter(remaining(wait, began)) : resume(queued, remaining(wait, began));
+                JsonNode json = failover.transport().parse(response.body());
+                if (!json.has("lease")) {
+                    throw new RequestFailure(
+                            RequestFailure.Reason.LOCAL, "the response does not come from a Parley node", true, null);
+                }
+                hasQueued = true;
+                if (response.status() != QUEUED) {
+                    return json;
+                }
+                place = new LeaseRenewer(failover, json.path("lease").asText(), ttl, "");
+                failures = 0;
+            } catch (RequestFailure failure) {
+                recover(failure, remaining(wait, began));
+                Failover.pause(Failover.backoffMillis(failures++), failure.isInDoubt());
+            }
+        }
+    }
+
+    private NodeResponse enter(Duration left) {
+        Duration wait = RequestTimeouts.min(left, WAIT_MAX);
+        if (entry == null) {
+            ObjectNode body = ownsLease() ? claim.deepCopy().put("ttl", ttl.toMillis() + "ms") : claim.deepCopy();
+            entry = request(body, wait.toMillis(), 0)
+                    .with(ClientRequest.IDEMPOTENCY_KEY, failover.transport().newIdempotencyKey());
+        }
+        long sent = System.nanoTime();
+        try {
+            return failover.send(
+                    entry,
+                    new RequestTimeouts(
+                            Duration.ZERO,
+                            timeouts.attempt().plus(wait),
+                            timeouts.holding(wait).total()));
+        } catch (RequestFailure failure) {
+            // An older node does not confirm the place, but holds the request. A wrong address fails at once.
+            hasQueued |= failure.reason() == RequestFailure.Reason.UNAVAILABLE
+                    && failure.isInDoubt()
+                    && System.nanoTime() - sent > SilenceDetector.SUSPECT_AFTER.toNanos();
+            throw failure;
+        }
+    }
+
+    private NodeResponse resume(LeaseRenewer lease, Duration left) {
+        if (ownsLease()) {
+            lease.renew(RequestTimeouts.ATTEMPT_MAX.multipliedBy(2));
+        }
+        long seconds = Math.max(1, Math.min(ttl.toSeconds() / 4, ROUND_SECONDS_MAX));
+        // A request without any wait would not give up the place.
+        long waitMillis = Math.max(RequestTimeouts.min(left, WAIT_MAX).toMillis(), 1);
+        ClientRequest request = request(claim.deepCopy().put("lease", lease.id()), waitMillis, seconds);
+        Duration round = RequestTimeouts.min(left, Duration.ofSeconds(seconds));
+        return failover.send(
+                request, RequestTimeouts.onePass(RequestTimeouts.ATTEMPT_MAX).holding(round));
+    }
+
+    private ClientRequest request(ObjectNode body, long waitMillis, long roundSeconds) {
+        return ClientRequest.again("POST", path, ClientRequest.json(body.put("wait", waitMillis + "ms")))
+                .with("Content-Type", "application/json")
+                .with("Prefer", "respond-async, wait=" + roundSeconds);
+    }
+
+    /** Prepares the next attempt, or throws the failure if the wait is over. */
+    private void recover(RequestFailure failure, Duration left) {
+        boolean lostPlace = failure.is("lock-held") || (ownsLease() && LeaseRenewer.hasEnded(failure));
+        if (lostPlace) {
+            place = null;
+            entry = null;
+        }
+        boolean mayContinue = lostPlace || (hasQueued && failure.isTemporary());
+        if (withdrawn || left.isZero() || !mayContinue) {
+            withdraw();
+            throw failure;
+        }
+    }
+
+    /** Gives up the place in the queue, and a grant that may just have been made. Any thread may call this. */
+    public void withdraw() {
+        withdrawn = true;
+        LeaseRenewer lease = place;
+        if (lease != null && ownsLease()) {
+            lease.revoke(WITHDRAWAL_TIMEOUT);
+        }
+    }
+
+    private boolean ownsLease() {
+        return !claim.has("lease");
+    }
+
+    private static Duration remaining(Duration wait, long beganNanos) {
+        Duration left = wait.minusNanos(System.nanoTime() - beganNanos);
+        return left.toMillis() <= 0 ? Duration.ZERO : left;
+    }
+}
