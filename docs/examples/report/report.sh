@@ -3,9 +3,20 @@
 #   parley lock nightly-report -- ./report.sh 2026-03-01
 set -eu
 day=$1
-marker=${PARLEY_ENDPOINT:-http://127.0.0.1:7070}/v1/kv/reports/done/$day
+marker=/v1/kv/reports/done/$day
 
-status=$(curl -sS -o /dev/null -w '%{http_code}' "$marker")
+# Sends a request for the marker to each node in PARLEY_ENDPOINT until one of them answers, and prints the status.
+# Both requests of this script are safe to repeat.
+request() {
+  for node in $(echo "${PARLEY_ENDPOINT:-http://127.0.0.1:7070}" | tr , ' '); do
+    status=$(curl -gsS --max-time 5 -o /dev/null -w '%{http_code}' ${PARLEY_CA_FILE:+--cacert "$PARLEY_CA_FILE"} \
+      ${PARLEY_ACCESS_FILE:+-H "@$PARLEY_ACCESS_FILE"} "$@" "${node%/}$marker") || continue
+    [ "$status" -ge 500 ] || break
+  done
+  echo "$status"
+}
+
+status=$(request)
 case $status in
   200) echo "the report for $day is already done"; exit ;;
   404) ;;
@@ -15,4 +26,8 @@ esac
 echo "writing the report for $day"
 
 # The fence makes this write fail if the lock was lost in the meantime.
-curl -fsS -o /dev/null -X PUT "$marker" -H "Parley-Fence: $PARLEY_FENCE" -d done
+status=$(request -X PUT -H "Parley-Fence: $PARLEY_FENCE" -d done)
+case $status in
+  2??) ;;
+  *) echo "cannot write $marker: status $status" >&2; exit 1 ;;
+esac

@@ -7,6 +7,7 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.GivenOptions;
 import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.ProgramArguments;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.help.CommandHelp;
@@ -186,6 +187,7 @@ final class CommandTree {
         if (isCommand && !command.subcommands().isEmpty()) {
             return usage(new UnmatchedArgumentException(command.commandLine(), unknown), false);
         }
+        ProgramArguments.warnings(last).forEach(warning -> terminal.err().println("parley: " + warning));
         if (last.hasMatchedOption(CommandHelp.ALL)) {
             command.commandLine().usage(terminal.out());
             return ExitCode.OK;

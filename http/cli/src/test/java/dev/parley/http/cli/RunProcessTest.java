@@ -63,20 +63,6 @@ final class RunProcessTest {
         }
     }
 
-    @Test
-    void theJobOfAKilledLockCommandIsKilledWithItsChildren() {
-        String node = "127.0.0.1:" + server.port();
-        String job = "sleep 600 & a=$!; setsid sleep 600 & echo $$ $a $!; wait";
-        try (var lock = ParleyProcess.start(directory, "lock", "job", "--endpoint", node, "--", "sh", "-c", job)) {
-            List<String> pids = List.of(lock.awaitLine(line -> true).split(" "));
-            assertEquals(3, pids.stream().filter(RunProcessTest::isRunning).count());
-
-            lock.kill();
-
-            ParleyProcess.await("end of " + pids, () -> pids.stream().noneMatch(RunProcessTest::isRunning));
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aProcessWithoutTheMarkEndsWithTheMarkedLeaderOfItsGroup(boolean killed) {
@@ -100,7 +86,7 @@ final class RunProcessTest {
     }
 
     /** An orphan stays a zombie where the first process of the machine reaps none. */
-    private static boolean isRunning(String pid) {
+    static boolean isRunning(String pid) {
         try {
             return !Files.readString(Path.of("/proc", pid, "stat")).contains(") Z ");
         } catch (IOException gone) {

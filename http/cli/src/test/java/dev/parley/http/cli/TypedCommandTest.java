@@ -251,6 +251,23 @@ final class TypedCommandTest {
     }
 
     @Test
+    void everyWordThatIsTakenFromAProgramGetsAWarning() {
+        assertEquals(
+                1, run("lock", "--ttl", "1m", "a", "sh", "--limit", "9", "--", "-c", "exit $#", "sh", "x"), said());
+        assertEquals(
+                List.of("parley: --limit", "parley: --"),
+                said().lines()
+                        .map(line -> line.replaceFirst(" is read by parley lock .*", ""))
+                        .toList());
+
+        assertEquals(3, run("lock", "b", "--ttl", "1m", "--", "sh", "-c", "exit $#", "sh", "--limit", "9", "--"));
+        assertEquals("", said());
+
+        assertEquals(ExitCode.OK, run("run", "orders", "df", "-h"));
+        assertTrue(said().contains("-h/--help is read by parley run"), said());
+    }
+
+    @Test
     void aProgramWhoseLockIsLostIsEnded() throws Exception {
         Path began = directory.resolve("began");
         var running = CompletableFuture.supplyAsync(

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.run;
 
+import dev.parley.coordination.process.guard.ProcessGroup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
@@ -8,29 +9,33 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
- * Handles the signals that {@code run} passes on, until it is closed.
+ * Handles signals to this JVM, until it is closed.
  *
  * <p>Java's only API for signals is {@code sun.misc.Signal}, which JEP 260 keeps available. It is called by reflection because the compiler
  * answers a direct use with a warning that cannot be suppressed.
  */
 final class PosixSignals implements AutoCloseable {
-    /** The JVM reserves QUIT for thread dumps. */
-    private static final List<String> HANDLED = List.of("TERM", "INT", "HUP", "USR1", "USR2", "WINCH");
+    /** The signals that {@code run} passes on. The JVM reserves QUIT for thread dumps. */
+    static final List<String> PASSED_ON = List.of("TERM", "INT", "HUP", "USR1", "USR2", "WINCH");
+
+    /** A shell adds this to the number of the signal that has ended a process. */
+    static final int SIGNALLED = 128;
 
     private record Registration(Object signal, Object formerHandler) {}
 
     private final List<Registration> registrations = new ArrayList<>();
 
     /** @param receiver gets the name of each signal, without SIG, on a thread of the JVM */
-    PosixSignals(Consumer<String> receiver) {
+    PosixSignals(List<String> names, Consumer<String> receiver) {
         try {
             MethodHandle run =
                     MethodHandles.publicLookup().findVirtual(Runnable.class, "run", MethodType.methodType(void.class));
-            for (String name : HANDLED) {
+            for (String name : names) {
                 Runnable receive = () -> receiver.accept(name);
                 Object handler = MethodHandleProxies.asInterfaceInstance(
                         handlerType(), MethodHandles.dropArguments(run.bindTo(receive), 0, signalType()));
@@ -51,6 +56,30 @@ final class PosixSignals implements AutoCloseable {
         } catch (ReflectiveOperationException unsupported) {
             throw new IllegalStateException("this JVM cannot handle signals", unsupported);
         }
+    }
+
+    /** The exit code that a shell shows for a process that the signal has ended. */
+    static int exitCodeOf(String name) {
+        return SIGNALLED + number(name).orElseThrow();
+    }
+
+    /**
+     * Ends this JVM by the signal's default action. Unlike an exit with the same code, that tells systemd that a stop was orderly, and tells
+     * a shell to abandon its script after Ctrl-C.
+     *
+     * @return the exit code to use if the JVM survives, as the first process of a container does
+     */
+    static int dieOf(String name) {
+        try {
+            handle().invoke(
+                            null,
+                            signal(name),
+                            handlerType().getField("SIG_DFL").get(null));
+        } catch (ReflectiveOperationException unsupported) {
+            throw new IllegalStateException("this JVM cannot handle signals", unsupported);
+        }
+        new ProcessGroup(ProcessHandle.current().pid(), "", Optional.empty()).signalLeader(name);
+        return exitCodeOf(name);
     }
 
     @Override

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class ProgramRunner implements AutoCloseable {
     private static final Duration READY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SIGNAL_DELAY = Duration.ofMillis(100);
-    private static final int SIGNALLED = 128;
 
     private final RunOptions options;
     private final Map<String, String> environment;
@@ -54,7 +53,7 @@ final class ProgramRunner implements AutoCloseable {
             stopSignal = name;
             wakeups.wake();
         } else if (running != null) {
-            signalExitCodes.add(exitCodeOf(name));
+            signalExitCodes.add(PosixSignals.exitCodeOf(name));
             running.signal(name);
         }
     }
@@ -109,8 +108,10 @@ final class ProgramRunner implements AutoCloseable {
             return runCommand("--check", options.check().get(), variables, options.readyTimeout());
         }
         try {
-            Path candidate =
-                    AtomicFiles.writeBeside(options.file().get(), config.input().file());
+            Path file = options.file().get();
+            Path candidate = AtomicFiles.writeBeside(
+                    AtomicFiles.followLinks(file).resolveSibling(file.getFileName()),
+                    config.input().file());
             try {
                 variables.put(ProgramEnvironment.FILE, candidate.toString());
                 return runCommand("--check", options.check().get(), variables, options.readyTimeout());
@@ -125,7 +126,9 @@ final class ProgramRunner implements AutoCloseable {
     private StepResult install(ProgramConfig config) {
         try {
             if (options.file().isPresent()) {
-                AtomicFiles.replace(options.file().get(), config.input().file());
+                AtomicFiles.replace(
+                        AtomicFiles.followLinks(options.file().get()),
+                        config.input().file());
             }
             return StepResult.SUCCEEDED;
         } catch (IOException failure) {
@@ -221,7 +224,7 @@ final class ProgramRunner implements AutoCloseable {
         String signal = Optional.ofNullable(stopSignal).orElse("TERM");
         ChildProcess running = program;
         if (running == null) {
-            return exitCodeOf(signal);
+            return PosixSignals.exitCodeOf(signal);
         }
         try (running) {
             running.stop(signal, options.stopTimeout());
@@ -233,10 +236,6 @@ final class ProgramRunner implements AutoCloseable {
     @Override
     public void close() {
         finish();
-    }
-
-    private static int exitCodeOf(String signal) {
-        return SIGNALLED + PosixSignals.number(signal).orElseThrow();
     }
 
     private static Duration randomUpTo(Duration limit) {

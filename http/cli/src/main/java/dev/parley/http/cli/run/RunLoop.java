@@ -7,6 +7,7 @@ import dev.parley.http.cli.run.RunAction.PerformStep;
 import dev.parley.http.cli.run.RunAction.ReportLayer;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,8 @@ final class RunLoop implements AutoCloseable {
     }
 
     private void logWarnings(ProgramConfig config) {
-        List<String> warnings = config.input().warnings();
+        List<String> warnings = new ArrayList<>(config.input().warnings());
+        warnings.addAll(UnknownNames.warnings(options, config.layers().keySet()));
         warnings.stream().filter(warning -> !loggedWarnings.contains(warning)).forEach(log);
         loggedWarnings = warnings;
     }

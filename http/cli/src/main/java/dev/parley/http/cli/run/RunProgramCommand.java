@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -149,13 +151,24 @@ public final class RunProgramCommand implements Callable<Integer> {
         GivenOptions.require(spec.commandLine().getParseResult());
         RunOptions options = options();
         var nodes = new ConfigNodes(terminal, endpoint.nodes(terminal));
+        Set<String> received = ConcurrentHashMap.newKeySet();
+        int exitCode;
         try (var loop = new RunLoop(options, terminal.environment(), nodes, this::log);
-                var signals = new PosixSignals(loop::signalReceived)) {
-            return loop.run();
+                var signals = new PosixSignals(PosixSignals.PASSED_ON, name -> {
+                    received.add(name);
+                    loop.signalReceived(name);
+                })) {
+            exitCode = loop.run();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return ExitCode.FAILED;
         }
+        for (String signal : received) {
+            if (exitCode == PosixSignals.exitCodeOf(signal)) {
+                return PosixSignals.dieOf(signal);
+            }
+        }
+        return exitCode;
     }
 
     private void log(String line) {

@@ -10,6 +10,7 @@ import dev.parley.http.cli.console.HostName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,12 +58,23 @@ final class RunOptionsTest {
                 "PARLEY_CERTIFICATE_FILE", "key",
                 "PARLEY_ENDPOINT", "a:1",
                 "PARLEY_SAVED_JAVA_TOOL_OPTIONS", "-Xmx4g",
-                "PARLEY_SAVED_LC_ALL", "",
+                "PARLEY_ADDED_VARIABLES", "LC_ALL SHLVL",
                 "LC_ALL", "C.UTF-8");
 
         assertEquals(
                 Map.of("PARLEY_ENDPOINT", "a:1", "JAVA_TOOL_OPTIONS", "-Xmx4g", "PARLEY_CLIENT", "web-1,zone=a"),
                 ProgramEnvironment.of(inherited, options("a --client web-1,zone=a")));
+    }
+
+    @Test
+    void anApplicationOrProfileWithoutEntriesGetsAWarning() {
+        assertEquals(List.of(), UnknownNames.warnings(options("a"), Set.of("a/_base/")));
+        assertEquals(
+                List.of("the profile prdo has no entries for a; check the spelling"),
+                UnknownNames.warnings(options("a --profile eu,prdo"), Set.of("a/_base/", "application/eu/")));
+        assertEquals(
+                List.of("the application b has no entries in _base or eu; check the spelling"),
+                UnknownNames.warnings(options("b --profile eu"), Set.of("application/eu/")));
     }
 
     private static RunOptions options(String line) {
