@@ -40,6 +40,9 @@ public record ZooKeeperTls(TlsMode mode, Path directory) {
         System.setProperty(AUTHENTICATION, X509AuthenticationProvider.class.getName());
         System.setProperty(NettyServerCnxnFactory.PORT_UNIFICATION_KEY, Boolean.toString(mode.takesPlainText()));
         System.setProperty("zookeeper.ssl.clientAuth", "need");
+        // ZooKeeper 3.9.7 would compare the certificate of a connecting server with its source address, which fails
+        // for certificates that name hosts. The signature of the nodes' CA is what authenticates that server.
+        System.setProperty("zookeeper.ssl.quorum.clientHostnameVerification", "false");
         stores("ssl.", directory.resolve(NodeCertificates.NODES_FILE)).forEach(System::setProperty);
         stores("ssl.quorum.", linkToAuthorities()).forEach(System::setProperty);
     }
