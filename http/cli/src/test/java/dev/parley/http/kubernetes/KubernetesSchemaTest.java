@@ -71,6 +71,7 @@ final class KubernetesSchemaTest {
     void everyManifestFollowsItsSchema() throws Exception {
         List<KubernetesResource> all = new ArrayList<>(KubernetesResource.ofFirstRelease());
         all.addAll(KubernetesResource.ofBase());
+        all.addAll(KubernetesResource.in(Path.of("../../docs/examples/orders/deployment.yaml")));
         assertTrue(all.size() > 10);
         for (KubernetesResource manifest : all) {
             assertDoesNotThrow(() -> read(manifest.content()), manifest.toString());
