@@ -159,7 +159,8 @@ final class ConfigFeed implements AutoCloseable {
         boolean isRefusal = !ConfigNodes.isTemporary(failure);
         boolean isNewRefusal = isRefusal && refusal().isEmpty();
         lastFailure = failure;
-        if (isProgramStarted && (isNewRefusal || !wasFailing)) {
+        // Closing the feed interrupts its request, which is not an outage.
+        if (isProgramStarted && !thread.isInterrupted() && (isNewRefusal || !wasFailing)) {
             log.accept("the program keeps its configuration, because changes cannot be read: " + failure.getMessage());
         }
         return isRefusal ? REFUSAL_DELAY : RETRY_DELAY;
