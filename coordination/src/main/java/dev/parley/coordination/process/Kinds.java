@@ -5,6 +5,9 @@ import java.util.Set;
 
 /** The kinds this node can run. Any thread; does not change while the node runs. */
 public interface Kinds {
+    /** The kind whose instances finish their current run before they move. */
+    String CRON = "cron";
+
     Optional<Kind> named(String name);
 
     /** In order of the alphabet. */

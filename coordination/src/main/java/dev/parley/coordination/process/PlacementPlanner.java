@@ -60,7 +60,7 @@ public final class PlacementPlanner {
                 .collect(Collectors.groupingBy(Placement::name, LinkedHashMap::new, Collectors.toList()));
         List<Process> processes = Processes.list(view, "", Integer.MAX_VALUE);
         Set<String> wanted = processes.stream().map(Process::name).collect(Collectors.toCollection(HashSet::new));
-        placed.values().forEach(each -> each.forEach(placing::count));
+        placed.values().forEach(each -> each.forEach(placement -> placing.count(view, placement)));
         placed.forEach((name, each) -> each.stream()
                 .filter(placement -> placing.isLost(placement) || isLeftOver(placement, wanted))
                 .forEach(placing::forget));
@@ -77,12 +77,19 @@ public final class PlacementPlanner {
                 complete);
     }
 
-    private void count(Placement placement) {
+    private void count(MapView view, Placement placement) {
         if (isLost(placement)) {
             lost++;
-        } else if (placement.withdrawn() && !placement.stage().isOver()) {
+        } else if (placement.withdrawn() && !placement.stage().isOver() && !isCron(view, placement)) {
             moving++;
         }
+    }
+
+    /** A cron job may take hours to finish its run before it moves, and must not hold up other moves meanwhile. */
+    private static boolean isCron(MapView view, Placement placement) {
+        return Processes.find(view, placement.name())
+                .filter(process -> process.specification().kind().equals(Kinds.CRON))
+                .isPresent();
     }
 
     private boolean isThere(Placement placement) {

@@ -202,6 +202,11 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
                     }
                 }
                 case ProcessReconciler.Stop stop -> stop(runs, stop);
+                case ProcessReconciler.Move(Held held) -> {
+                    if (runs.quiesce(held.name())) {
+                        stop(runs, new ProcessReconciler.Stop(held, true));
+                    }
+                }
                 case ProcessReconciler.Release(Held held) -> {
                     over.add(held);
                     reports.put(held, new Report.Released(Optional.empty()));

@@ -26,6 +26,9 @@ public interface ProcessHost extends AutoCloseable {
      */
     CompletionStage<Stop> stop(String name, long token);
 
+    /** Calls {@link RunningProcess#quiesce}. Returns true if no instance of this process is running here. */
+    boolean quiesce(String name);
+
     /** What runs here, or waits to be started again. */
     List<Held> held();
 

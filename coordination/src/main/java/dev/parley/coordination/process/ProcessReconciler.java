@@ -31,6 +31,9 @@ final class ProcessReconciler {
     /** @param told whether the cluster waits to hear that it stopped */
     record Stop(Held held, boolean told) implements Errand {}
 
+    /** Stops an instance between two of its runs, because the leader wants it on another node. */
+    record Move(Held held) implements Errand {}
+
     /** Nothing of it runs, and it is not to run: its place is free. */
     record Release(Held held) implements Errand {}
 
@@ -63,7 +66,17 @@ final class ProcessReconciler {
         if (taking && placement.flatMap(found -> wanted(view, found)).isPresent()) {
             return Optional.empty();
         }
+        if (taking && placement.filter(found -> isUnchangedSince(view, found)).isPresent()) {
+            return Optional.of(new Move(held));
+        }
         return Optional.of(new Stop(held, placement.isPresent()));
+    }
+
+    /** Whether no user has stopped, restarted, migrated or removed the process. A token is the revision of its placement. */
+    private static boolean isUnchangedSince(MapView view, Placement placement) {
+        return Processes.find(view, placement.name())
+                .filter(process -> process.revision() < placement.token())
+                .isPresent();
     }
 
     private static Optional<Process> wanted(MapView view, Placement placement) {

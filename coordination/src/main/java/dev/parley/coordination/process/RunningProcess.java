@@ -17,6 +17,15 @@ public interface RunningProcess {
      */
     Optional<byte[]> stop(Duration within);
 
+    /**
+     * Prepares for a move that can wait: the instance finishes its current run and begins no other. Does not block, and may be called again.
+     *
+     * @return whether a stop would now interrupt no run; always true for work that does not consist of runs
+     */
+    default boolean quiesce() {
+        return true;
+    }
+
     /** Ends it by force, at once. Does not block; {@link #exit} tells when it is over. */
     void kill();
 }

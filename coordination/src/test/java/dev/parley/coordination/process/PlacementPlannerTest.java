@@ -83,10 +83,14 @@ final class PlacementPlannerTest {
     }
 
     private void put(String name, int instances, String... labels) {
+        put(name, "k", instances, labels);
+    }
+
+    private void put(String name, String kind, int instances, String... labels) {
         submit(new ProcessCommand.PutProcess(
                 name,
                 new ProcessSpecification(
-                        "k",
+                        kind,
                         "{}",
                         RestartPolicy.PERMANENT,
                         5,
@@ -308,5 +312,21 @@ final class PlacementPlannerTest {
     private State state(String name) {
         return look(view -> ProcessStatus.of(view, Processes.find(view, name).orElseThrow()))
                 .state();
+    }
+
+    @Test
+    void cronJobsThatAreFinishingTheirRunsDoNotHoldUpOtherMoves() {
+        enter(1);
+        for (int i = 0; i < PlacementPlanner.MOVES_MAX; i++) {
+            put("job" + i, Kinds.CRON, 1);
+        }
+        put("service", 1);
+        place();
+        enter(2);
+        place("n1");
+        place("n1");
+        assertEquals(
+                PlacementPlanner.MOVES_MAX + 1,
+                placements().stream().filter(Placement::withdrawn).count());
     }
 }

@@ -14,6 +14,7 @@ import dev.parley.store.access.Permissions;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.PlacementCommand;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
 import dev.parley.store.command.ProcessSpecification;
@@ -73,6 +74,14 @@ final class ProcessAgentTest {
         final Map<String, Effects> running = new ConcurrentHashMap<>();
         final Map<String, Long> tokens = new ConcurrentHashMap<>();
         final AtomicInteger stopsOfAll = new AtomicInteger();
+        final AtomicInteger quiesceCalls = new AtomicInteger();
+        volatile boolean inRun;
+
+        @Override
+        public boolean quiesce(String name) {
+            quiesceCalls.incrementAndGet();
+            return !inRun;
+        }
 
         @Override
         public void start(Assignment assignment, Effects effects) {
@@ -222,5 +231,29 @@ final class ProcessAgentTest {
     void aNodeThatStopsGivesItsPlacesBack() {
         agent.close();
         assertTrue(host.running.isEmpty());
+    }
+
+    /** Withdraws the instance as the leader does for a move, and returns its token once the agent is waiting for the run. */
+    private long moveDuringARun() {
+        host.inRun = true;
+        long token = host.tokens.get("p");
+        submit(new PlacementCommand.WithdrawInstance(node.replica().status().epoch(), "p", "n1", token));
+        // On a starved machine, the watchdog may stop the instance first.
+        await(() -> host.quiesceCalls.get() >= 3 || host.stopsOfAll.get() > 0);
+        return token;
+    }
+
+    @Test
+    void aMoveWaitsForTheEndOfTheRun() {
+        long token = moveDuringARun();
+        host.inRun = false;
+        await(() -> host.tokens.get("p") > token);
+    }
+
+    @Test
+    void aUsersRestartDoesNotWaitForTheEndOfTheRun() {
+        long token = moveDuringARun();
+        submit(new ProcessCommand.SteerProcess("p", ProcessCommand.SteerProcess.Wish.RESTART, ""));
+        await(() -> host.tokens.get("p") > token);
     }
 }

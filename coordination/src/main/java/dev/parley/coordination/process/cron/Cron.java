@@ -2,10 +2,12 @@ package dev.parley.coordination.process.cron;
 
 import dev.parley.coordination.process.Effects;
 import dev.parley.coordination.process.Kind.Fault;
+import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.cron.TickPlan.Step;
 import dev.parley.coordination.process.cron.TickRecords.Recorded;
 import dev.parley.coordination.process.cron.TickRecords.Written;
 import dev.parley.coordination.process.kind.ArgumentReader;
+import dev.parley.coordination.process.kind.PeriodicWork;
 import dev.parley.coordination.process.kind.ProcessFactory;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
  */
 public final class Cron implements ProcessFactory {
     /** As specifications name it. */
-    public static final String KIND = "cron";
+    public static final String KIND = Kinds.CRON;
 
     private static final int TEXT_CHARS_MAX = 256;
     private static final int HISTORY = 100;
@@ -111,7 +113,7 @@ public final class Cron implements ProcessFactory {
                                 new IllegalArgumentException(settings.faults().toString())));
     }
 
-    private final class Ticking implements Work {
+    private final class Ticking implements PeriodicWork {
         private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
         private final Instance instance;
@@ -119,11 +121,21 @@ public final class Cron implements ProcessFactory {
         private final Action action;
         private final TickRecords ledger;
 
+        // Each side sets its own flag before it reads the other, so no run can begin after quiesce() returned true.
+        private volatile boolean quiescing;
+        private volatile boolean inRun;
+
         Ticking(Instance instance, TickPlan plan, Action action) {
             this.instance = instance;
             this.plan = plan;
             this.action = action;
             this.ledger = new TickRecords(instance.effects());
+        }
+
+        @Override
+        public boolean quiesce() {
+            quiescing = true;
+            return !inRun;
         }
 
         private Instant now() {
@@ -210,14 +222,23 @@ public final class Cron implements ProcessFactory {
 
         /** @return false when it is not known yet who has the tick */
         private boolean claimAndRun(Tick tick, long onlyAt) {
-            return switch (write(tick, onlyAt)) {
-                case Written.Yes(Recorded claim) -> {
-                    runClaimed(claim);
-                    yield true;
+            inRun = true;
+            try {
+                if (!quiescing) {
+                    return switch (write(tick, onlyAt)) {
+                        case Written.Yes(Recorded claim) -> {
+                            runClaimed(claim);
+                            yield true;
+                        }
+                        case Written.Lost lost -> true;
+                        case Written.Unclear unclear -> false;
+                    };
                 }
-                case Written.Lost lost -> true;
-                case Written.Unclear unclear -> false;
-            };
+            } finally {
+                inRun = false;
+            }
+            instance.pause(RETRY_PAUSE); // The next instance takes this tick.
+            return false;
         }
 
         private void runClaimed(Recorded claim) {

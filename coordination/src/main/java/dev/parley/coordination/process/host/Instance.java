@@ -54,6 +54,10 @@ final class Instance {
         return new ProcessHost.Held(assignment.name(), assignment.token());
     }
 
+    boolean quiesce() {
+        return current.map(RunningProcess::quiesce).orElse(true);
+    }
+
     /** Any thread. */
     CompletionStage<Stop> stop() {
         return stop(assignment.stopTimeout());

@@ -100,6 +100,12 @@ public final class Supervisor implements ProcessHost {
     }
 
     @Override
+    public boolean quiesce(String name) {
+        Instance instance = instances.get(name);
+        return instance == null || instance.quiesce();
+    }
+
+    @Override
     public List<Held> held() {
         return instances.values().stream()
                 .map(Instance::held)

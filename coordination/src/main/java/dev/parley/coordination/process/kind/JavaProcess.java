@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * An instance on a thread of its own. A platform thread: work that never waits would keep a virtual one's carrier from
@@ -30,6 +31,8 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     private final CompletableFuture<Optional<byte[]>> state = new CompletableFuture<>();
     private final CompletableFuture<Thread> thread = new CompletableFuture<>();
 
+    private volatile BooleanSupplier quiesce = () -> true;
+
     JavaProcess(Assignment assignment, Effects effects, LogSink output) {
         this.assignment = assignment;
         this.effects = effects;
@@ -37,6 +40,9 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
     }
 
     void begin(ProcessFactory.Work work) {
+        if (work instanceof PeriodicWork periodic) {
+            quiesce = periodic::quiesce;
+        }
         thread.complete(Thread.ofPlatform()
                 .daemon()
                 .name("process-" + assignment.name() + "-work")
@@ -139,6 +145,11 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
         } catch (java.util.concurrent.ExecutionException never) {
             return true;
         }
+    }
+
+    @Override
+    public boolean quiesce() {
+        return quiesce.getAsBoolean();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.parley.coordination.process.cron;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -269,5 +270,21 @@ class CronTest {
                 java.util.Optional.of(tick.encoded()),
                 "application/json",
                 java.util.OptionalLong.empty()));
+    }
+
+    @Test
+    void aQuiescedInstanceFinishesItsRunAndLeavesOverdueTicksToItsSuccessor() {
+        recordNoon();
+        holding = true;
+        RunningProcess first = start(7, "");
+        now.set(NOON.plusMillis(2_100).toEpochMilli());
+        awaitStates("done", "claimed");
+        assertFalse(first.quiesce());
+        hold.countDown();
+        await().atMost(LONG).until(first::quiesce);
+        first.stop(LONG);
+        start(8, "");
+        awaitStates("done", "done", "done");
+        assertEquals(List.of(6L, 7L, 8L), ticks().stream().map(Tick::token).toList());
     }
 }

@@ -1,0 +1,9 @@
+package dev.parley.coordination.process.kind;
+
+import dev.parley.coordination.process.RunningProcess;
+
+/** Work that consists of separate runs, and should move to another node only between two of them. */
+public interface PeriodicWork extends ProcessFactory.Work {
+    /** See {@link RunningProcess#quiesce}. */
+    boolean quiesce();
+}
