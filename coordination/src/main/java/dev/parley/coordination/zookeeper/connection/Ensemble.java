@@ -32,7 +32,7 @@ public sealed interface Ensemble {
 
         @Override
         public boolean maybeServes() {
-            return server.serving().isPresent();
+            return server.serving().filter(ServingMember::acceptsSessions).isPresent();
         }
     }
 

@@ -81,7 +81,9 @@ final class FastRetryHosts implements HostProvider {
     }
 
     private void awaitOwn() {
-        for (int look = 0; look < LOOKS_MAX && !ensemble.maybeServes(); look++) {
+        // The first wait outlasts an election, because a failing TLS handshake would delay the attempt that succeeds.
+        int looks = quickAttemptsLeft == QUICK_ATTEMPTS ? 3 * LOOKS_MAX : LOOKS_MAX;
+        for (int look = 0; look < looks && !ensemble.maybeServes(); look++) {
             LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
         }
     }

@@ -58,6 +58,11 @@ public final class ServingMember {
         return lastProposed.isPresent();
     }
 
+    /** A follower has its data a moment before it accepts sessions. */
+    public boolean acceptsSessions() {
+        return zooKeeper.isRunning();
+    }
+
     public Voter voter() {
         return new Voter(server, voters.get(), acceptedEpoch.getAsLong());
     }

@@ -40,9 +40,11 @@ public record ZooKeeperTls(TlsMode mode, Path directory) {
         System.setProperty(AUTHENTICATION, X509AuthenticationProvider.class.getName());
         System.setProperty(NettyServerCnxnFactory.PORT_UNIFICATION_KEY, Boolean.toString(mode.takesPlainText()));
         System.setProperty("zookeeper.ssl.clientAuth", "need");
-        // ZooKeeper 3.9.7 would compare the certificate of a connecting server with its source address, which fails
-        // for certificates that name hosts. The signature of the nodes' CA is what authenticates that server.
-        System.setProperty("zookeeper.ssl.quorum.clientHostnameVerification", "false");
+        // The signature of the nodes' CA authenticates a server. Its certificate only has to name the host of its
+        // HTTP URL, which may differ from both its source address and its address in the list of peers.
+        System.setProperty("zookeeper.ssl.quorum.hostnameVerification", "false");
+        // ZooKeeper's default is TLS 1.2, whose handshake adds round trips to every election.
+        System.setProperty("zookeeper.ssl.quorum.protocol", "TLSv1.3");
         stores("ssl.", directory.resolve(NodeCertificates.NODES_FILE)).forEach(System::setProperty);
         stores("ssl.quorum.", linkToAuthorities()).forEach(System::setProperty);
     }

@@ -68,7 +68,8 @@ final class SilentLeaderTest {
     private ZooKeeperTls writeCertificates() throws Exception {
         Path folder = Files.createDirectory(directory.resolve("tls"));
         TestCertificate authority = TestCertificate.root("nodes", 2);
-        TestCertificate node = authority.issue("node", TestCertificate.Usage.NODE, 1, "127.0.0.1", "localhost");
+        // Servers must accept each other although the certificate does not name the address that they use.
+        TestCertificate node = authority.issue("node", TestCertificate.Usage.NODE, 1, "node.example");
         Files.writeString(folder.resolve(NodeCertificates.NODES_FILE), authority.pem());
         KeyStore keys = KeyStore.getInstance("JKS");
         keys.load(null, null);
