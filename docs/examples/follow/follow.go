@@ -13,9 +13,9 @@ import (
 	"time"
 )
 
-var client = http.Client{Timeout: 40 * time.Second}
+var client = http.Client{Timeout: 15 * time.Second}
 
-// poll returns the next configuration, or nil if nothing has changed for 30 seconds.
+// poll returns the next configuration, or nil if nothing has changed for 10 seconds.
 func poll(url string, headers http.Header) (config map[string]any, err error) {
 	request, err := http.NewRequest("GET", url, nil)
 	if err != nil {
@@ -40,7 +40,7 @@ func poll(url string, headers http.Header) (config map[string]any, err error) {
 
 func main() {
 	nodes := strings.Split(cmp.Or(os.Getenv("PARLEY_ENDPOINT"), "http://127.0.0.1:7070"), ",")
-	headers := http.Header{"Prefer": {"wait=30"}}
+	headers := http.Header{"Prefer": {"wait=10"}}
 	if path := os.Getenv("PARLEY_ACCESS_FILE"); path != "" {
 		line, err := os.ReadFile(path)
 		if err != nil {
@@ -48,10 +48,11 @@ func main() {
 		}
 		headers.Set("Authorization", strings.TrimSpace(strings.TrimPrefix(string(line), "Authorization:")))
 	}
-	for turn := 0; ; turn++ {
+	for turn := 0; ; {
 		config, err := poll(nodes[turn%len(nodes)]+"/v1/config-apps/orders?profiles=prod&secrets=open", headers)
 		if err != nil {
 			log.Print(err)
+			turn++
 			time.Sleep(time.Second)
 		} else if config != nil {
 			fmt.Println("pool", config["db.pool"])

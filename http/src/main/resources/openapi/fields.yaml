@@ -169,6 +169,8 @@ schemas:
     ttl: Creates a lease with this time to live; give either ttl or lease
     lease: The id of an existing lease; give either ttl or lease
     value: The value that the leader publishes, up to 4,096 bytes
+  StillQueued:
+    lease: The lease that holds the place in the queue; renew it, and repeat the request with it
   Lock:
     name: The name of the lock or semaphore
     owner: The name that the client gave

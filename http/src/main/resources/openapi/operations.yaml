@@ -70,7 +70,7 @@ leases:
 
 locks:
   POST /v1/locks/<name>:
-    {id: acquireLock, does: Acquire a lock, ask: /v1/locks/printer, query: [timeout], body: LockWish, example: {owner: me, ttl: 30s}, 200: Lock, 201: Lock}
+    {id: acquireLock, does: Acquire a lock, ask: /v1/locks/printer, query: [timeout], headers: [Prefer], body: LockWish, example: {owner: me, ttl: 30s}, 200: Lock, 201: Lock, 202: StillQueued}
   GET /v1/locks/<name>:
     {id: getLock, does: Show the holders and waiters of a lock, ask: /v1/locks/printer, query: [read], 200: Holders}
   GET /v1/locks:
@@ -84,7 +84,7 @@ locks:
   DELETE /v1/locks/<name>/holders/<token>:
     {id: releaseLock, does: Release a lock, ask: /v1/locks/printer/holders/1, query: [timeout], 204: none}
   POST /v1/semaphores/<name>:
-    {id: acquirePermits, does: Acquire permits of a semaphore, ask: /v1/semaphores/pool, query: [timeout], body: SemaphoreWish, example: {owner: me, ttl: 30s, limit: 3}, 200: Permits, 201: Permits}
+    {id: acquirePermits, does: Acquire permits of a semaphore, ask: /v1/semaphores/pool, query: [timeout], headers: [Prefer], body: SemaphoreWish, example: {owner: me, ttl: 30s, limit: 3}, 200: Permits, 201: Permits, 202: StillQueued}
   GET /v1/semaphores/<name>:
     {id: getSemaphore, does: Show the holders and waiters of a semaphore, ask: /v1/semaphores/pool, query: [read], 200: Holders}
   GET /v1/semaphores:
@@ -94,7 +94,7 @@ locks:
 
 elections:
   POST /v1/elections/<name>:
-    {id: standForElection, does: Campaign to become the leader, ask: /v1/elections/scheduler, query: [timeout], body: Candidacy, example: {candidate: a, ttl: 30s, value: "http://a:8080"}, 200: Elected, 201: Elected}
+    {id: standForElection, does: Campaign to become the leader, ask: /v1/elections/scheduler, query: [timeout], headers: [Prefer], body: Candidacy, example: {candidate: a, ttl: 30s, value: "http://a:8080"}, 200: Elected, 201: Elected, 202: StillQueued}
   GET /v1/elections/<name>:
     {id: getElection, does: Show the leader and the waiting candidates, ask: /v1/elections/scheduler, query: [read], 200: Election}
   GET /v1/elections:

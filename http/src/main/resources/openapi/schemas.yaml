@@ -90,7 +90,7 @@ headers:
   Parley-Client: The name and labels of the client that reads the configuration, such as web-17,zone=a
   Parley-Session: A random name for this run of the client, which promises to keep reporting during roll-outs
   Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7
-  Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300)"
+  Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait"
   X-Config-Token: A token as Spring Cloud Config clients send it
 
 # Those in parentheses may be missing.
@@ -151,6 +151,7 @@ schemas:
   LockWish: {owner: text, (ttl): duration, (lease): text, (wait): duration, (mode): text}
   SemaphoreWish: {owner: text, (ttl): duration, (lease): text, (wait): duration, (permits): integer, limit: integer}
   Candidacy: {candidate: text, (ttl): duration, (lease): text, (wait): duration, (value): text, (value_base64): text}
+  StillQueued: {lease: text}
   Lock: {name: text, owner: text, token: integer, lease: text, mode: text}
   Permits: {name: text, owner: text, token: integer, lease: text, permits: integer, limit: integer}
   Elected: {name: text, candidate: text, token: integer, lease: text, (value): text, (value_base64): text}

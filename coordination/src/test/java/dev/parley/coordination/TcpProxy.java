@@ -81,6 +81,11 @@ public final class TcpProxy implements AutoCloseable {
         blocksClients = true;
     }
 
+    /** Ends {@link #blockClients} for good, and delivers what clients have sent in the meantime. */
+    public void unblockClients() {
+        ended.complete(true);
+    }
+
     private void accept() {
         while (!listener.isClosed()) {
             try {

@@ -46,10 +46,7 @@ final class Nodes {
      */
     NodeReply send(ClientRequest request, Duration wait, Duration longest) {
         RequestTimeouts timeouts = RequestTimeouts.within(longest.minus(wait)).holding(wait);
-        // The node gives up first, because it knows what became of the request.
-        ClientRequest bounded =
-                request.withParameter("timeout=" + Math.max(timeouts.attempt().toMillis() * 3 / 4, 1) + "ms");
-        NodeResponse response = call(() -> failover.send(bounded, timeouts));
+        NodeResponse response = call(() -> failover.send(request.withNodeTimeout(timeouts), timeouts));
         return new NodeReply(response.status(), response.headers(), response.body());
     }
 

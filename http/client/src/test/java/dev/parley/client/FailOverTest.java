@@ -200,6 +200,26 @@ class FailOverTest {
     }
 
     @Test
+    void aWeakEtagIsReadAsARevision() {
+        try (var proxy = FakeNode.start(exchange -> {
+            exchange.getResponseHeaders().set("ETag", "W/\"7\"");
+            FakeNode.of(200, "v").to(exchange);
+        })) {
+            assertEquals(7, client(proxy).keys().get("a").orElseThrow().revision());
+        }
+    }
+
+    @Test
+    void aRenewalLeavesANodeThatPassesProbesButDoesNotAnswer() {
+        try (var stuck = FakeNode.start(FakeNode.of(201, "{\"lease\":\"7\",\"token\":7}"), exchange -> {});
+                var healthy = FakeNode.start(FakeNode.of(200, "{\"lease\":\"7\",\"token\":7}"));
+                HeldLock lock = client(stuck, healthy).lock("a", Duration.ZERO).orElseThrow()) {
+            assertEquals(7, lock.token());
+            assertTrue(healthy.requests().contains("POST /v1/leases/7:keepalive"));
+        }
+    }
+
+    @Test
     void aGrantedLeaseIsHeld() {
         try (var node = FakeNode.start(FakeNode.of(200, "{\"id\":\"7\"}"));
                 HeldLease lease = client(node).lease(Duration.ofHours(1))) {

@@ -36,6 +36,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -165,6 +166,9 @@ final class ContinuousBackupTest {
         secure.enforce(url, SECRET);
         environment.put(Endpoint.VARIABLE, url);
         environment.put("PARLEY_CA_FILE", secure.authority().toString());
+        // Java keeps the socket factory of the first HTTPS connection, which another test may have made.
+        HttpsURLConnection.setDefaultSSLSocketFactory(
+                Endpoint.trusted(environment).getSocketFactory());
 
         String anonymous = run(ExitCode.FAILED, "backup", "--follow", path("backup"));
         assertTrue(anonymous.contains("token"), anonymous);

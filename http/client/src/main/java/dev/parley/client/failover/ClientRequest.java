@@ -61,6 +61,11 @@ public record ClientRequest(String method, String target, Map<String, String> he
                 method, target + (target.contains("?") ? "&" : "?") + parameter, headers, body, effect);
     }
 
+    /** Makes the node give up before the client does, because the node knows whether the request was applied. */
+    public ClientRequest withNodeTimeout(RequestTimeouts timeouts) {
+        return withParameter("timeout=" + Math.max(timeouts.attempt().toMillis() * 3 / 4, 1) + "ms");
+    }
+
     boolean changes() {
         return effect != Effect.READ;
     }

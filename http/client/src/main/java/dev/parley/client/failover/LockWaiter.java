@@ -106,6 +106,7 @@ public final class LockWaiter {
             ObjectNode body = ownsLease() ? claim.deepCopy().put("ttl", ttl.toMillis() + "ms") : claim.deepCopy();
             entry = request(body, wait.toMillis(), 0)
                     .with(ClientRequest.IDEMPOTENCY_KEY, failover.transport().newIdempotencyKey());
+            entry = timeouts.isOnePass() ? entry : entry.withNodeTimeout(timeouts);
         }
         long sent = System.nanoTime();
         try {
@@ -118,7 +119,7 @@ public final class LockWaiter {
         } catch (RequestFailure failure) {
             // An older node does not confirm the place, but holds the request. A wrong address fails at once.
             hasQueued |= failure.reason() == RequestFailure.Reason.UNAVAILABLE
-                    && failure.isInDoubt()
+                    && (failure.isInDoubt() || failure.is("stopping"))
                     && System.nanoTime() - sent > SilenceDetector.SUSPECT_AFTER.toNanos();
             throw failure;
         }

@@ -40,7 +40,10 @@ final class DescribedHeaders {
         if (hasTag(route) && !status.equals("204")) {
             names.add("ETag");
         }
-        if (status.equals("302") || notes.has("201") && !status.equals("200")) {
+        if (status.equals("302")
+                || notes.has("201")
+                        && !status.equals("200")
+                        && !notes.path(status).asText().equals("StillQueued")) {
             names.add("Location");
         }
         notes.path("answer headers").forEach(name -> names.add(name.asText()));

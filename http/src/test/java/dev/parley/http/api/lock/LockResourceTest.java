@@ -70,6 +70,34 @@ class LockResourceTest {
         }
     }
 
+    @Test
+    void aClientThatWaitsInRoundsKeepsItsPlaceBetweenThem() {
+        String path = "/v1/locks/rounds";
+        long held = token(acquire("rounds", "holder", lease(), ""));
+        String first = lease();
+        String wait = ",\"wait\":\"5m\"";
+        HttpReply queued = server.post(path, ask("first", first, wait), "Prefer: respond-async");
+        assertEquals(202, queued.status());
+        assertEquals(first, queued.json().get("lease").textValue());
+        server.post(path, ask("second", lease(), wait), "Prefer: respond-async");
+        assertEquals(
+                202,
+                server.post(path, ask("first", first, wait), "Prefer: respond-async, wait=1")
+                        .status());
+        assertEquals(
+                409,
+                server.post(path, ask("hasty", lease(), ",\"wait\":\"1ms\""), "Prefer: respond-async, wait=1")
+                        .status());
+
+        server.delete(path + "/holders/" + held);
+
+        assertEquals(
+                200,
+                server.post(path, ask("first", first, wait), "Prefer: respond-async")
+                        .status());
+        assertEquals(1, server.get(path).json().get("waiting").size());
+    }
+
     private static void awaitWaiting(String path, int count) {
         await(() -> server.get(path).json().get("waiting").size() == count);
     }

@@ -38,7 +38,9 @@ public final class FailureMessages {
         String causes = String.valueOf(failure.getMessage());
         String message = causes.replace(UrlExchange.START_HINT + ";", ";");
         if (!failure.isInDoubt()) {
-            return new CommandFailure(ExitCode.UNAVAILABLE, message);
+            boolean wasSilent = failure.reason() == RequestFailure.Reason.SILENT;
+            return new CommandFailure(
+                    ExitCode.UNAVAILABLE, message + (wasSilent ? "; this request changed nothing" : ""));
         }
         var unknown = new CommandFailure(ExitCode.UNAVAILABLE, message + UNKNOWN_OUTCOME);
         unknown.problem().put("outcome", "unknown");
