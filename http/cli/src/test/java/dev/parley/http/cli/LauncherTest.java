@@ -51,6 +51,7 @@ final class LauncherTest {
                 words.subList(words.indexOf("-Xmx1g"), words.size()));
         assertTrue(words.contains("-Xmx384m") && words.indexOf("-Xmx384m") < words.indexOf("-Xmx1g"), words.toString());
         assertTrue(words.contains("-Xlog:all=warning:stderr"), words.toString());
+        assertFalse(words.contains("-Xlog:aot=off:stderr"), "JDK 21 does not know this tag");
     }
 
     @Test
