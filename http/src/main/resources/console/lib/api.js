@@ -35,6 +35,11 @@ export function at(path, ...names) {
   return [path, ...names.map((name) => encodeURIComponent(name))].join('/');
 }
 
+/** The revision in a response's ETag. A proxy that compresses the response turns "7" into W/"7". */
+export function revisionOf(answer) {
+  return Number(answer.headers.get('ETag').match(/\d+/)[0]);
+}
+
 /** The URL of a path of the API. */
 export function addressOf(path, params = {}) {
   const url = new URL(path.replace(/^\//, ''), ROOT);
@@ -49,6 +54,8 @@ async function send(method, path, { params, body, headers = {}, signal } = {}, a
   const all = new Headers(headers);
   const { token } = session;
   if (token && !all.has('Authorization')) all.set('Authorization', `Bearer ${token}`);
+  // A proxy that merges slashes or resolves dots would turn one key into another. With this header, the node refuses such a request.
+  if (/\/[/.]/.test(path.replaceAll('%2F', '/'))) all.set('Parley-Path', path.split('?')[0]);
   let answer;
   try {
     answer = await fetch(addressOf(path, params), { method, body, headers: all, signal, cache: 'no-store' });
@@ -57,7 +64,9 @@ async function send(method, path, { params, body, headers = {}, signal } = {}, a
     throw new Problem({ title: 'No connection', detail: 'The node did not respond.', outcome: changes ? 'unknown' : '' });
   }
   if (answer.ok) return answer;
-  const problem = new Problem({ status: answer.status, title: answer.statusText, ...(await answer.json().catch(() => ({}))) });
+  // A response that is not JSON comes from a proxy, which may have forwarded the request before it failed.
+  const details = await answer.json().catch(() => ({ outcome: changes && answer.status >= 500 ? 'unknown' : '' }));
+  const problem = new Problem({ status: answer.status, title: answer.statusText || `HTTP ${answer.status}`, ...details });
   // The user may have signed in while this request was under way.
   if (answer.status === 401 && again && !headers.Authorization && (session.token !== token || (await signIn(problem)))) {
     return send(method, path, { params, body, headers, signal }, false);

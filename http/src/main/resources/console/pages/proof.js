@@ -1,5 +1,5 @@
 // Proofs, checked here: that history was not rewritten, that a key has its value, and that an entry is in its ledger.
-import { at, fetchRaw, get } from '../lib/api.js';
+import { at, fetchRaw, get, revisionOf } from '../lib/api.js';
 import { fill, h } from '../lib/dom.js';
 import { moment, number } from '../lib/format.js';
 import { badge, button, copyable, empty, failure, field, heading, loading, panel, table } from '../lib/parts.js';
@@ -65,7 +65,7 @@ async function proveKey(name, signal) {
   const header = (field) => answer.headers.get(field) ?? '';
   const version = {
     created: Number(header('Parley-Create-Revision')),
-    modified: Number(header('ETag').replaceAll('"', '')),
+    modified: revisionOf(answer),
     version: Number(header('Parley-Version')),
     lease: Number(header('Parley-Lease') || 0),
     type: header('Content-Type'),

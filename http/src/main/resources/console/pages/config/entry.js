@@ -1,5 +1,5 @@
 // One value: to read or to edit, with what its clients said, and its history.
-import { at, fetchRaw, follow } from '../../lib/api.js';
+import { at, fetchRaw, follow, revisionOf } from '../../lib/api.js';
 import { calmly, fill, h } from '../../lib/dom.js';
 import { editor, indented } from '../../lib/editor.js';
 import { button, choice, copyable, empty, failure, loading, tell, toast } from '../../lib/parts.js';
@@ -13,7 +13,7 @@ import { rolloutNotices, watchRollouts } from './underway.js';
 export async function readEntry(path, signal, revision) {
   try {
     const answer = await fetchRaw(at('/v1/config', path), { params: { revision }, signal });
-    return { text: indented(await answer.text()), revision: Number(answer.headers.get('ETag').replaceAll('"', '')) };
+    return { text: indented(await answer.text()), revision: revisionOf(answer) };
   } catch (problem) {
     if (problem.type !== 'no-such-path') throw problem;
     return { text: '', revision: 0 };

@@ -1,5 +1,5 @@
 // Reading and writing one key.
-import { at, fetchRaw, write } from '../../lib/api.js';
+import { at, fetchRaw, revisionOf, write } from '../../lib/api.js';
 
 export const pathOf = (key) => at('/v1/kv', key);
 
@@ -16,7 +16,7 @@ export async function readKey(key, signal) {
     text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(content);
   } catch { /* other bytes */ }
   return {
-    text, size: content.byteLength, blob: new Blob([content]), type: header('Content-Type') ?? '', revision: Number(header('ETag').replaceAll('"', '')),
+    text, size: content.byteLength, blob: new Blob([content]), type: header('Content-Type') ?? '', revision: revisionOf(answer),
     created: Number(header('Parley-Create-Revision')), version: Number(header('Parley-Version')), lease: header('Parley-Lease'),
   };
 }

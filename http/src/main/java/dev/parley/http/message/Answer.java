@@ -141,7 +141,7 @@ public final class Answer {
     /** A stream of which the client takes each write for a message. */
     public Answer messages(String contentType, Stream content) {
         ofMessages = true;
-        return stream(contentType, content);
+        return header("X-Accel-Buffering", "no").stream(contentType, content);
     }
 
     /** Turns the connection into a WebSocket. @throws Problem when the request is no well-formed handshake */

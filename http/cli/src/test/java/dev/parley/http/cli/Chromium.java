@@ -95,6 +95,7 @@ final class Chromium implements AutoCloseable {
     /** A page with a profile of its own, as that of another person. The test fails when a script of it does. */
     Page open() {
         Page page = browser.newPage(new Browser.NewPageOptions()
+                .setIgnoreHTTPSErrors(true) // Test clusters have their own CA.
                 .setReducedMotion(ReducedMotion.REDUCE)
                 .setViewportSize(WIDTH, HEIGHT));
         page.setDefaultTimeout(PATIENCE_MILLIS);

@@ -45,6 +45,11 @@ final class ParleyProcess implements AutoCloseable {
         return start(java(), directory, environment, arguments);
     }
 
+    /** Starts a program other than Parley, such as a client or a proxy. */
+    static ParleyProcess startOther(Path directory, String program, String... arguments) {
+        return start(List.of(program), directory, Map.of(), arguments);
+    }
+
     /** With classes that go before those of this build. */
     static ParleyProcess startWith(Path overlay, Path directory, String... arguments) {
         List<String> java = java();

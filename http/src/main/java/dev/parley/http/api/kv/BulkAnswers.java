@@ -61,6 +61,7 @@ final class BulkAnswers {
     private final Condition writer = new Condition();
     private volatile boolean complete;
     private volatile boolean givenUp;
+    private volatile boolean withheld;
     private Chunk reading = new Chunk();
     private Chunk writing = reading;
     private long writingStart;
@@ -174,15 +175,18 @@ final class BulkAnswers {
         } else if (memory.take(needed - reservedBytes)) {
             reservedBytes = needed;
         } else {
+            withheld = false;
+            writer.signal();
             reader.await(() -> givenUp || read.get() - written.get() < Chunk.LINES);
         }
     }
 
     private boolean isFull() {
-        return inFlight.get() >= IN_FLIGHT_MAX
-                || inFlightBytes.get() >= IN_FLIGHT_BYTES_MAX
-                || read.get() - written.get() >= UNWRITTEN_MAX
-                || problems.size() >= PROBLEMS_MAX;
+        return inFlight.get() >= IN_FLIGHT_MAX || inFlightBytes.get() >= IN_FLIGHT_BYTES_MAX || isBacklogFull();
+    }
+
+    private boolean isBacklogFull() {
+        return read.get() - written.get() >= UNWRITTEN_MAX || problems.size() >= PROBLEMS_MAX;
     }
 
     private boolean hasLittle() {
@@ -195,6 +199,14 @@ final class BulkAnswers {
                 && inFlightBytes.get() <= IN_FLIGHT_BYTES_MAX / 2
                 && read.get() - written.get() < UNWRITTEN_MAX
                 && problems.size() < PROBLEMS_MAX;
+    }
+
+    /**
+     * Keeps the writer waiting until all lines have been read, or until there is no room for more answers. A proxy such as nginx stops
+     * forwarding a request's body when the response begins.
+     */
+    void withholdUntilComplete() {
+        withheld = true;
     }
 
     /** There are no more lines. */
@@ -218,6 +230,12 @@ final class BulkAnswers {
 
     /** Whether the next line's answer, or the end, is there. */
     boolean isNextSettled() {
+        if (withheld) {
+            if (!complete && !isBacklogFull()) {
+                return false;
+            }
+            withheld = false;
+        }
         return written.get() < read.get() ? state() != PENDING : isAtEnd();
     }
 

@@ -82,6 +82,11 @@ public final class BulkResource implements Resource {
             this.companions = companions;
             this.timeout = timeout;
             this.answers = new BulkAnswers(room, request.heap().account());
+            if (request.header("Parley-Half-Duplex")
+                    .filter("true"::equalsIgnoreCase)
+                    .isPresent()) {
+                answers.withholdUntilComplete();
+            }
         }
 
         @Override
