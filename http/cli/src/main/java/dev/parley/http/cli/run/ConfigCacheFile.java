@@ -1,5 +1,7 @@
 package dev.parley.http.cli.run;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.FileFailure;
 import java.io.IOException;
@@ -7,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The last configuration that worked, stored as the node answered it, so that it is still usable when the options of {@code run} change. A
+ * The last stable configuration, stored as the node answered it, so that it is still usable when the options of {@code run} change. A
  * cache that cannot be read or written is a warning, and never keeps the program from running.
  */
 final class ConfigCacheFile {
@@ -45,6 +49,42 @@ final class ConfigCacheFile {
             log.accept("ignoring the cache " + file + ", which is damaged or unreadable");
             return Optional.empty();
         }
+    }
+
+    /** The rejections that the previous process could not deliver, as reasons by roll-out. */
+    Map<Long, String> loadRejections() {
+        try {
+            Map<Long, String> reasons = new HashMap<>();
+            Endpoint.JSON
+                    .readTree(Files.readString(rejectionsFile()))
+                    .properties()
+                    .forEach(each -> reasons.put(
+                            Long.valueOf(each.getKey()), each.getValue().asText()));
+            return reasons;
+        } catch (NoSuchFileException none) {
+            return Map.of();
+        } catch (IOException | NumberFormatException unusable) {
+            log.accept("ignoring " + rejectionsFile() + ", which is damaged or unreadable");
+            return Map.of();
+        }
+    }
+
+    void saveRejections(Map<Long, String> reasons) {
+        try {
+            if (reasons.isEmpty()) {
+                Files.deleteIfExists(rejectionsFile());
+            } else {
+                ObjectNode json = Endpoint.JSON.createObjectNode();
+                reasons.forEach((rollout, reason) -> json.put(rollout.toString(), reason));
+                AtomicFiles.replace(rejectionsFile(), json.toString());
+            }
+        } catch (IOException failure) {
+            log.accept("the cache cannot be written: " + FileFailure.sentence(failure));
+        }
+    }
+
+    private Path rejectionsFile() {
+        return file.resolveSibling(file.getFileName() + ".rejected");
     }
 
     void save(ProgramConfig config) {

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ final class ConfigFeed implements AutoCloseable {
     private final ConfigNodes nodes;
     private final RunOptions options;
     private final Function<String, ProgramConfig> parser;
+    private final TrialSender trials;
     private final Wakeups wakeups;
     private final Consumer<String> log;
     private final Thread thread = Thread.ofPlatform().daemon().name("config").unstarted(this::follow);
@@ -46,11 +49,13 @@ final class ConfigFeed implements AutoCloseable {
             ConfigNodes nodes,
             RunOptions options,
             Function<String, ProgramConfig> parser,
+            TrialSender trials,
             Wakeups wakeups,
             Consumer<String> log) {
         this.nodes = nodes;
         this.options = options;
         this.parser = parser;
+        this.trials = trials;
         this.wakeups = wakeups;
         this.log = log;
     }
@@ -99,7 +104,7 @@ final class ConfigFeed implements AutoCloseable {
     }
 
     /** @return how long to wait before the next request */
-    private Duration poll() {
+    private Duration poll() throws InterruptedException {
         long began = System.nanoTime();
         try {
             NodeAnswer answer = request();
@@ -109,7 +114,11 @@ final class ConfigFeed implements AutoCloseable {
                     .map(parser)
                     .filter(config -> !hasAnswer
                             || !newEtag.equals(etag)
-                            || !config.layers().equals(layers));
+                            || !config.layers().equals(layers))
+                    .map(config -> withRollouts(config, answer));
+            if (changed.isPresent() && !thread.isInterrupted()) {
+                trials.join(changed.get().rollouts());
+            }
             etag = newEtag;
             changed.ifPresent(config -> layers = config.layers());
             hasAnswer = true;
@@ -123,8 +132,24 @@ final class ConfigFeed implements AutoCloseable {
         }
     }
 
+    /** During a roll-out the stable configuration is read too, so that it can be restored even if no node is reachable by then. */
+    private ProgramConfig withRollouts(ProgramConfig config, NodeAnswer answer) {
+        Set<Long> rollouts = new TreeSet<>();
+        for (String id : answer.header("Parley-Rollouts").orElse("none").split(",", -1)) {
+            if (id.strip().matches("\\d{1,18}")) {
+                rollouts.add(Long.valueOf(id.strip()));
+            }
+        }
+        if (rollouts.isEmpty()) {
+            return config;
+        }
+        NodeAnswer stable = nodes.ask("GET", stablePath(), new byte[0], Map.of(), REQUEST_TIMEOUT);
+        return config.inRollouts(rollouts, parser.apply(stable.text()));
+    }
+
     private NodeAnswer request() {
         Map<String, String> headers = new HashMap<>();
+        headers.put("Parley-Session", trials.session());
         Duration timeout = REQUEST_TIMEOUT;
         if (!etag.isEmpty()) {
             headers.put("If-None-Match", etag);
@@ -141,9 +166,13 @@ final class ConfigFeed implements AutoCloseable {
     }
 
     private String path() {
+        return stablePath() + "&client=" + Endpoint.encode(options.client());
+    }
+
+    /** A client without a name is in no roll-out. */
+    private String stablePath() {
         return "/v1/config-apps/" + Endpoint.encodeName(options.application()) + "?as=layers&secrets=open&profiles="
-                + Endpoint.encode(String.join(",", options.profiles())) + "&client="
-                + Endpoint.encode(options.client());
+                + Endpoint.encode(String.join(",", options.profiles()));
     }
 
     private synchronized void succeeded(Optional<ProgramConfig> changed) {

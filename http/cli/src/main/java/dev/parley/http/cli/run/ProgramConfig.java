@@ -2,6 +2,7 @@ package dev.parley.http.cli.run;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -10,8 +11,35 @@ import java.util.TreeSet;
  *
  * @param layers a digest of the entries of each layer that has any, by prefix
  * @param answer the node's answer, which the cache stores unchanged
+ * @param rollouts the roll-outs under way whose values this read contains
+ * @param withoutRollouts what clients outside those roll-outs get; empty if there are no roll-outs
  */
-record ProgramConfig(long revision, Map<String, String> layers, ProgramInput input, String answer) {
+record ProgramConfig(
+        long revision,
+        Map<String, String> layers,
+        ProgramInput input,
+        String answer,
+        Set<Long> rollouts,
+        Optional<ProgramConfig> withoutRollouts) {
+    ProgramConfig(long revision, Map<String, String> layers, ProgramInput input, String answer) {
+        this(revision, layers, input, answer, Set.of(), Optional.empty());
+    }
+
+    /** Drops the answer to save memory, since only stable configurations are cached. */
+    ProgramConfig inRollouts(Set<Long> ids, ProgramConfig stable) {
+        return new ProgramConfig(revision, layers, input, "", ids, Optional.of(stable));
+    }
+
+    /** This configuration without the values of unfinished roll-outs. */
+    ProgramConfig stable() {
+        return withoutRollouts.orElse(this);
+    }
+
+    /** Whether an unfinished roll-out changes what the program gets. */
+    boolean isCanary() {
+        return !looksLike(stable());
+    }
+
     /** The prefixes of the layers that were added, changed or emptied since {@code formerLayers}. */
     Set<String> layersChangedSince(Map<String, String> formerLayers) {
         Set<String> prefixes = new TreeSet<>(layers.keySet());

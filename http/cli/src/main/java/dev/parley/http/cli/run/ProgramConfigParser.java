@@ -5,6 +5,7 @@ import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,14 +55,22 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
     private ProgramInput input(List<ConfigLayer> layers) {
         try {
             MergedConfig merged = MergedConfig.of(layers);
-            if (options.file().isPresent()) {
-                String file = FileForm.of(options.file().get()).orElseThrow().apply(merged);
-                return new ProgramInput(digest(Stream.of(file)), Map.of(), file, List.of(), Optional.empty());
-            }
-            return options.mode() == UpdateMode.RESTART ? variables(merged) : forProgramThatReadsItself(merged);
+            ProgramInput input = render(merged);
+            return options.restartOnRemoval()
+                    ? input.withNames(
+                            merged.scalars().stream().map(Scalar::name).collect(Collectors.toSet()))
+                    : input;
         } catch (UnrepresentableConfig problem) {
             return ProgramInput.unusable(problem.sentence());
         }
+    }
+
+    private ProgramInput render(MergedConfig merged) {
+        if (options.file().isPresent()) {
+            String file = FileForm.of(options.file().get()).orElseThrow().apply(merged);
+            return new ProgramInput(digest(Stream.of(file)), Map.of(), file, List.of(), Optional.empty());
+        }
+        return options.mode() == UpdateMode.RESTART ? variables(merged) : forProgramThatReadsItself(merged);
     }
 
     /** Such a program sees every value, and only its commands get variables. Without --check, lacking those is no reason to reject. */

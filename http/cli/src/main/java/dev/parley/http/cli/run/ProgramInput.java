@@ -3,6 +3,7 @@ package dev.parley.http.cli.run;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A configuration in the form that the program and its commands read.
@@ -12,9 +13,28 @@ import java.util.Optional;
  * @param file the content of {@code --file}, or empty
  * @param warnings about values that are left out
  * @param problem why the configuration has no such form; it names entries, but never a value
+ * @param names of all values; empty without {@code --restart-on-removal}, which alone needs them
  */
 record ProgramInput(
-        String digest, Map<String, String> variables, String file, List<String> warnings, Optional<String> problem) {
+        String digest,
+        Map<String, String> variables,
+        String file,
+        List<String> warnings,
+        Optional<String> problem,
+        Set<String> names) {
+
+    ProgramInput(
+            String digest,
+            Map<String, String> variables,
+            String file,
+            List<String> warnings,
+            Optional<String> problem) {
+        this(digest, variables, file, warnings, problem, Set.of());
+    }
+
+    ProgramInput withNames(Set<String> names) {
+        return new ProgramInput(digest, variables, file, warnings, problem, names);
+    }
 
     static ProgramInput unusable(String problem) {
         return new ProgramInput(problem, Map.of(), "", List.of(), Optional.of(problem));

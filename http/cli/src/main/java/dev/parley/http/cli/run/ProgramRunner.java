@@ -2,6 +2,7 @@ package dev.parley.http.cli.run;
 
 import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.run.StepResult.ProgramEnded;
+import dev.parley.http.cli.run.StepResult.StepBlocked;
 import dev.parley.http.cli.run.StepResult.StepFailed;
 import dev.parley.http.node.config.Units;
 import java.io.IOException;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProgramRunner implements AutoCloseable {
     private static final Duration READY_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration SIGNAL_DELAY = Duration.ofMillis(100);
+    private static final Duration PROBE_TIMEOUT_MIN = Duration.ofSeconds(10);
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
     private final RunOptions options;
     private final Map<String, String> environment;
@@ -38,6 +40,9 @@ final class ProgramRunner implements AutoCloseable {
 
     /** When the program was last started or reloaded, by {@link System#nanoTime}. */
     private long configuredAt;
+
+    /** How long {@code --ready} took when it last succeeded. */
+    private Duration readyDuration = Duration.ZERO;
 
     /** @param environment see {@link ProgramEnvironment} */
     ProgramRunner(RunOptions options, Map<String, String> environment, Wakeups wakeups) {
@@ -58,6 +63,10 @@ final class ProgramRunner implements AutoCloseable {
         }
     }
 
+    boolean isStopRequested() {
+        return stopSignal != null;
+    }
+
     /** Whether the program has ended, or {@code run} was asked to stop. */
     boolean isOver() {
         ChildProcess running = program;
@@ -69,7 +78,9 @@ final class ProgramRunner implements AutoCloseable {
         if (stopSignal != null) {
             return Optional.empty();
         }
-        signalExitCodes.clear();
+        if (step != RunStep.PROBE) { // A probe also accounts for the time since the previous step.
+            signalExitCodes.clear();
+        }
         StepResult result =
                 switch (step) {
                     case CHECK -> check(config);
@@ -79,6 +90,7 @@ final class ProgramRunner implements AutoCloseable {
                     case START -> start(config);
                     case RELOAD -> reload(config);
                     case VERIFY -> options.ready().isPresent() ? awaitReady(config) : pause(options.settle());
+                    case PROBE -> probe(config);
                 };
         ChildProcess running = program;
         // An exit just after INSTALL or START is noticed by the step that follows.
@@ -119,7 +131,7 @@ final class ProgramRunner implements AutoCloseable {
                 Files.deleteIfExists(candidate);
             }
         } catch (IOException failure) {
-            return new StepFailed("--file: " + FileFailure.sentence(failure));
+            return new StepBlocked("--file: " + FileFailure.sentence(failure));
         }
     }
 
@@ -132,7 +144,7 @@ final class ProgramRunner implements AutoCloseable {
             }
             return StepResult.SUCCEEDED;
         } catch (IOException failure) {
-            return new StepFailed("--file: " + FileFailure.sentence(failure));
+            return new StepBlocked("--file: " + FileFailure.sentence(failure));
         }
     }
 
@@ -166,7 +178,7 @@ final class ProgramRunner implements AutoCloseable {
         // The first try waits too: at once it would only find the program as it was before a signal.
         for (pause(READY_INTERVAL); !isOver(); pause(READY_INTERVAL)) {
             Duration left = Duration.ofNanos(Math.max(deadline - System.nanoTime(), READY_INTERVAL.toNanos()));
-            StepResult result = runCommand("--ready", options.ready().orElseThrow(), withVariables(config), left);
+            StepResult result = runReady(config, left);
             if (!(result instanceof StepFailed failed)) {
                 return result;
             }
@@ -176,6 +188,26 @@ final class ProgramRunner implements AutoCloseable {
             }
         }
         return new StepFailed("not ready");
+    }
+
+    /** The timeout is short enough to notice a hung program soon, and grows for a command that is always slow. */
+    private StepResult probe(ProgramConfig config) throws InterruptedException {
+        if (options.ready().isEmpty() || isOver()) {
+            return StepResult.SUCCEEDED;
+        }
+        long timeout = Math.max(PROBE_TIMEOUT_MIN.toNanos(), 3 * readyDuration.toNanos());
+        return runReady(
+                config,
+                Duration.ofNanos(Math.min(timeout, options.readyTimeout().toNanos())));
+    }
+
+    private StepResult runReady(ProgramConfig config, Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
+        StepResult result = runCommand("--ready", options.ready().orElseThrow(), withVariables(config), timeout);
+        if (result.equals(StepResult.SUCCEEDED)) {
+            readyDuration = Duration.ofNanos(System.nanoTime() - began);
+        }
+        return result;
     }
 
     private StepResult runCommand(String option, String command, Map<String, String> variables, Duration timeout)

@@ -16,10 +16,9 @@ import java.util.function.Consumer;
  * Sends reports in the background, so that an outage never delays the program's recovery. A report replaces the client's former one for its
  * prefix, so repeating it is safe, and only the newest one for each layer has to wait here.
  */
-final class ReportSender implements AutoCloseable {
+final class ReportSender {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(10);
     private static final int REASON_CHARS_MAX = 1_000;
 
     private final ConfigNodes nodes;
@@ -92,7 +91,7 @@ final class ReportSender implements AutoCloseable {
         return true;
     }
 
-    private static String shortened(String reason) {
+    static String shortened(String reason) {
         if (reason.length() <= REASON_CHARS_MAX) {
             return reason;
         }
@@ -100,10 +99,12 @@ final class ReportSender implements AutoCloseable {
         return reason.substring(0, splitsPair ? REASON_CHARS_MAX - 1 : REASON_CHARS_MAX);
     }
 
-    /** Waits for the unsent reports, because a rejection just before the exit is what stops a roll-out. */
-    @Override
-    public synchronized void close() {
-        long deadline = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
+    /**
+     * Waits for the unsent reports, and then stops sending.
+     *
+     * @param deadline by {@link System#nanoTime}
+     */
+    synchronized void flush(long deadline) {
         try {
             while (!unsent.isEmpty() && deadline - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());

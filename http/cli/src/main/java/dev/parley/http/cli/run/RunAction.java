@@ -10,7 +10,12 @@ sealed interface RunAction {
     /** @param rejection the reason, or empty if the layer is applied */
     record ReportLayer(String prefix, long revision, Optional<String> rejection) implements RunAction {}
 
-    /** The configuration works, and belongs in the cache. */
+    /** The program has just been found healthy with the roll-out's values. */
+    record ConfirmRollout(long rollout) implements RunAction {}
+
+    record RejectRollout(long rollout, String reason) implements RunAction {}
+
+    /** The configuration is stable, and belongs in the cache. */
     record SaveConfig(ProgramConfig config) implements RunAction {}
 
     /** A line for standard error. */

@@ -1,11 +1,14 @@
 package dev.parley.http.cli.run;
 
 import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.run.RunAction.ConfirmRollout;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
 import dev.parley.http.cli.run.RunAction.PerformStep;
+import dev.parley.http.cli.run.RunAction.RejectRollout;
 import dev.parley.http.cli.run.RunAction.ReportLayer;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,6 +19,9 @@ import java.util.function.Consumer;
 
 /** Feeds events to the {@link RunStateMachine}, and carries out its actions. */
 final class RunLoop implements AutoCloseable {
+    /** How long the exit waits for reports, because a rejection just before the exit is what stops a roll-out. */
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(10);
+
     private final RunOptions options;
     private final ConfigNodes nodes;
     private final Consumer<String> log;
@@ -23,11 +29,13 @@ final class RunLoop implements AutoCloseable {
     private final ProgramRunner runner;
     private final ConfigFeed feed;
     private final ReportSender reports;
+    private final TrialSender trials;
     private final Optional<ConfigCacheFile> cache;
     private final boolean hasCachedConfig;
     private final RunStateMachine machine;
     private final Deque<RunAction> actions = new ArrayDeque<>();
     private List<String> loggedWarnings = List.of();
+    private long nextTickAt = System.nanoTime();
 
     /** @param inherited the environment of {@code run} */
     RunLoop(RunOptions options, Map<String, String> inherited, ConfigNodes nodes, Consumer<String> log) {
@@ -37,7 +45,8 @@ final class RunLoop implements AutoCloseable {
         Map<String, String> environment = ProgramEnvironment.of(inherited, options);
         var parser = new ProgramConfigParser(options, environment.keySet(), ChildProcess.environmentCharset());
         runner = new ProgramRunner(options, environment, wakeups);
-        feed = new ConfigFeed(nodes, options, parser::parse, wakeups, log);
+        trials = new TrialSender(nodes, options.client(), wakeups, log);
+        feed = new ConfigFeed(nodes, options, parser::parse, trials, wakeups, log);
         reports = new ReportSender(nodes, options.clientName(), log);
         cache = options.cache().map(directory -> ConfigCacheFile.in(directory, options, log));
         Optional<ProgramConfig> cached = cache.flatMap(file -> file.load(parser::parse));
@@ -48,6 +57,10 @@ final class RunLoop implements AutoCloseable {
     /** Any thread. */
     void signalReceived(String name) {
         runner.signalReceived(name);
+        if (runner.isStopRequested()) {
+            // The supervisor may kill this process before the program has finished stopping.
+            trials.leave();
+        }
     }
 
     /**
@@ -57,17 +70,17 @@ final class RunLoop implements AutoCloseable {
      * @throws CommandFailure if a node refuses the first read
      */
     int run() throws InterruptedException {
+        resendRejections();
         feed.start();
         reports.start();
         awaitFirstRead();
         while (true) {
             switch (actions.poll()) {
                 case null -> {
-                    wakeups.await(() -> runner.isOver() || feed.hasNews(), Wakeups.FOREVER);
-                    if (runner.isOver()) {
+                    if (runner.isOver() && !machine.needsTicks()) {
                         return runner.finish();
                     }
-                    passOnNews();
+                    awaitEvent();
                 }
                 case PerformStep perform -> {
                     logWarnings(perform.config());
@@ -77,8 +90,11 @@ final class RunLoop implements AutoCloseable {
                     }
                     passOnNews();
                     actions.addAll(machine.stepEnded(result.get()));
+                    nextTickAt = System.nanoTime() + RunStateMachine.PROBE_INTERVAL.toNanos();
                 }
                 case ReportLayer report -> reports.submit(report);
+                case ConfirmRollout confirm -> trials.confirm(confirm.rollout());
+                case RejectRollout reject -> trials.reject(reject.rollout(), reject.reason());
                 case SaveConfig save -> {
                     logWarnings(save.config());
                     cache.ifPresent(file -> file.save(save.config()));
@@ -88,6 +104,24 @@ final class RunLoop implements AutoCloseable {
                     return exit.exitCode();
                 }
             }
+        }
+    }
+
+    private void resendRejections() {
+        cache.map(ConfigCacheFile::loadRejections).orElse(Map.of()).forEach((rollout, reason) -> {
+            trials.reject(rollout, reason);
+            actions.addAll(machine.trialEnded(new TrialVerdict(rollout, Optional.of(reason))));
+        });
+    }
+
+    private void awaitEvent() throws InterruptedException {
+        Duration timeout = machine.needsTicks() ? Duration.ofNanos(nextTickAt - System.nanoTime()) : Wakeups.FOREVER;
+        boolean hasEvent = wakeups.await(() -> runner.isOver() || feed.hasNews() || trials.hasVerdicts(), timeout);
+        if (hasEvent && !runner.isOver()) {
+            passOnNews();
+        } else {
+            // During a roll-out, the probe that follows also finds out how the program has ended.
+            actions.addAll(machine.tick());
         }
     }
 
@@ -107,6 +141,7 @@ final class RunLoop implements AutoCloseable {
         if (first.isEmpty() && refusal.isPresent()) {
             throw refusal.get();
         }
+        passOnVerdicts();
         actions.addAll(first.map(machine::configRead).orElseGet(() -> machine.nodesUnreachable(feed.outageCause())));
         if (options.once()) {
             feed.close();
@@ -120,7 +155,14 @@ final class RunLoop implements AutoCloseable {
     }
 
     private void passOnNews() {
-        feed.take().map(machine::configRead).ifPresent(actions::addAll);
+        // The read is taken first but passed on last, so that the machine knows every verdict that preceded it.
+        Optional<ProgramConfig> read = feed.take();
+        passOnVerdicts();
+        read.map(machine::configRead).ifPresent(actions::addAll);
+    }
+
+    private void passOnVerdicts() {
+        trials.takeVerdicts().forEach(verdict -> actions.addAll(machine.trialEnded(verdict)));
     }
 
     private void logWarnings(ProgramConfig config) {
@@ -133,7 +175,11 @@ final class RunLoop implements AutoCloseable {
     @Override
     public void close() {
         feed.close();
+        trials.leave();
         runner.close();
-        reports.close();
+        long deadline = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
+        Map<Long, String> undelivered = trials.flush(deadline);
+        cache.ifPresent(file -> file.saveRejections(undelivered));
+        reports.flush(deadline);
     }
 }

@@ -20,6 +20,7 @@ record RunOptions(
         Optional<String> check,
         Optional<String> reload,
         Optional<String> signal,
+        boolean restartOnRemoval,
         Optional<String> ready,
         Duration readyTimeout,
         Duration settle,

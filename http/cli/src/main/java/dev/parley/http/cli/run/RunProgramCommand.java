@@ -79,9 +79,14 @@ public final class RunProgramCommand implements Callable<Integer> {
     String signal;
 
     @Option(
+            names = "--restart-on-removal",
+            description = "Restarts instead of reloading when a name disappears from the configuration.")
+    boolean restartOnRemoval;
+
+    @Option(
             names = "--ready",
             paramLabel = "<command>",
-            description = "Tried each second after a start or reload, until it succeeds.")
+            description = "Tried each second after a start or reload, until it succeeds. Repeated during a roll-out.")
     @Nullable
     String ready;
 
@@ -116,7 +121,7 @@ public final class RunProgramCommand implements Callable<Integer> {
     @Option(
             names = "--cache",
             paramLabel = "<directory>",
-            description = "Keeps the last configuration that worked, to start from when no node answers.")
+            description = "Keeps the last stable configuration that worked, to start from when no node answers.")
     @Nullable
     Path cache;
 
@@ -182,6 +187,9 @@ public final class RunProgramCommand implements Callable<Integer> {
         require(reload == null || signal == null, "give either --reload or --signal");
         require(signal == null || file != null, "--signal needs --file, because a signal carries no values");
         require(
+                !restartOnRemoval || reload != null || signal != null,
+                "--restart-on-removal needs --reload or --signal, because every change restarts the program otherwise");
+        require(
                 cache == null || reload == null || file != null,
                 "--cache with --reload needs --file, because the program otherwise reads its configuration itself");
         return new RunOptions(
@@ -193,6 +201,7 @@ public final class RunProgramCommand implements Callable<Integer> {
                 Optional.ofNullable(check),
                 Optional.ofNullable(reload),
                 Optional.ofNullable(signal).map(RunProgramCommand::signal),
+                restartOnRemoval,
                 Optional.ofNullable(ready),
                 timeLimit(),
                 duration("--settle", settle),

@@ -2,6 +2,7 @@ package dev.parley.http.cli.run;
 
 import static dev.parley.http.cli.run.RunStep.CHECK;
 import static dev.parley.http.cli.run.RunStep.INSTALL;
+import static dev.parley.http.cli.run.RunStep.PROBE;
 import static dev.parley.http.cli.run.RunStep.RELOAD;
 import static dev.parley.http.cli.run.RunStep.SPLAY;
 import static dev.parley.http.cli.run.RunStep.START;
@@ -10,18 +11,22 @@ import static dev.parley.http.cli.run.RunStep.VERIFY;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.run.RunAction.ConfirmRollout;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
 import dev.parley.http.cli.run.RunAction.PerformStep;
+import dev.parley.http.cli.run.RunAction.RejectRollout;
 import dev.parley.http.cli.run.RunAction.ReportLayer;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
 import dev.parley.http.cli.run.StepResult.ProgramEnded;
+import dev.parley.http.cli.run.StepResult.StepBlocked;
 import dev.parley.http.cli.run.StepResult.StepFailed;
 import dev.parley.http.cli.run.StepResult.StepSucceeded;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,11 +42,17 @@ import org.jspecify.annotations.Nullable;
  * configuration that fails is rejected, and a second attempt restores the working one, or at the start the cached one. If that attempt
  * fails too, {@code run} exits.
  *
+ * <p>While the working configuration has values of an unfinished roll-out, it is <em>on trial</em>: every tick probes the program, and each
+ * probe that passes confirms the roll-out again. A failure during an attempt is blamed on the roll-outs that the attempt added. A later
+ * failure is blamed on all roll-outs on trial, because nothing tells which of them caused it, and the stable configuration is restored.
+ *
  * <p>Reports are per layer, because a rejection stops every roll-out below its prefix. A layer is rejected only if it differs from the
  * working configuration, and is reported as applied only while the program runs its entries.
  */
 final class RunStateMachine {
-    static final int FAILURES_REMEMBERED = 100;
+    static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
+
+    private static final int FAILED_PROBES_MAX = 3;
 
     private enum Purpose {
         /** The first start, with the first read. */
@@ -49,7 +60,9 @@ final class RunStateMachine {
         /** The first start, with the cached configuration. */
         CACHED_START,
         CHANGE,
-        REVERT
+        REVERT,
+        /** A probe of the working configuration. */
+        TRIAL
     }
 
     /** @param steps those that have not succeeded yet; the first one is under way */
@@ -57,11 +70,11 @@ final class RunStateMachine {
 
     private final UpdateMode mode;
     private final boolean followsChanges;
-    private final Optional<ProgramConfig> cached;
     private final List<RunAction> actions = new ArrayList<>();
+    private final RejectionMemory rejections = new RejectionMemory();
 
-    /** Why inputs failed, by their digest, oldest first. */
-    private final Map<String, String> failures = new LinkedHashMap<>();
+    /** The newest stable configuration that is not known to fail. With {@code --cache}, it survives a restart. */
+    private Optional<ProgramConfig> cached;
 
     private @Nullable Attempt attempt;
     private @Nullable ProgramConfig working;
@@ -83,6 +96,17 @@ final class RunStateMachine {
     /** The program has read a rejected configuration from Parley, so it needs a reload even when the working one returns. */
     private boolean hasReadRejected;
 
+    /** The names that the program has been given since it was started. A reload may not make it forget them. */
+    private final Set<String> loadedNames = new HashSet<>();
+
+    /** The roll-outs of the newest read that still need reports. */
+    private final Set<Long> openRollouts = new TreeSet<>();
+
+    private int failedProbes;
+
+    /** The read that could not be installed through no fault of its own. Each tick tries it again. */
+    private @Nullable ProgramConfig blocked;
+
     RunStateMachine(UpdateMode mode, boolean followsChanges, Optional<ProgramConfig> cached) {
         this.mode = mode;
         this.followsChanges = followsChanges;
@@ -97,6 +121,9 @@ final class RunStateMachine {
             // A secret that was sealed again looks unchanged once it is opened, but its roll-out awaits a report.
             pendingLayers.addAll(changed.isEmpty() ? config.layers().keySet() : changed);
             lastReadLayers = config.layers();
+            openRollouts.clear();
+            openRollouts.addAll(config.rollouts());
+            blocked = null;
             pending = config;
             if (attempt == null) {
                 handlePending(true);
@@ -117,6 +144,29 @@ final class RunStateMachine {
         return takeActions();
     }
 
+    List<RunAction> trialEnded(TrialVerdict verdict) {
+        openRollouts.remove(verdict.rollout());
+        verdict.rejection().ifPresent(reason -> rejections.addRollout(verdict.rollout(), reason));
+        if (attempt == null) {
+            handlePending(true);
+        }
+        return takeActions();
+    }
+
+    /** Whether the caller must call {@link #tick} once {@link #PROBE_INTERVAL} has passed since the last step. */
+    boolean needsTicks() {
+        return blocked != null || !onTrial().isEmpty();
+    }
+
+    /** Time has passed, or the program has ended, while no step was under way. */
+    List<RunAction> tick() {
+        if (needsTicks()) {
+            pending = blocked;
+            begin(Purpose.TRIAL, requireNonNull(working), PROBE);
+        }
+        return takeActions();
+    }
+
     /** The step that was asked for last has ended. */
     List<RunAction> stepEnded(StepResult result) {
         Attempt current = requireNonNull(attempt);
@@ -124,7 +174,9 @@ final class RunStateMachine {
         attempt = null;
         switch (result) {
             case StepSucceeded succeeded -> advance(current, step);
+            case StepFailed failed when step == PROBE -> probeFailed(failed.reason());
             case StepFailed failed -> fail(current, failed.reason(), step, Optional.empty());
+            case StepBlocked obstacle -> postpone(current, obstacle.reason());
             case ProgramEnded ended -> programEnded(current, step, ended);
         }
         return takeActions();
@@ -132,29 +184,71 @@ final class RunStateMachine {
 
     /** @param splays false if the program has already waited its turn */
     private void handlePending(boolean splays) {
-        ProgramConfig config = pending;
-        if (config == null) {
+        if (followsChanges && working != null && isInRejectedRollout(working)) {
+            restoreStable(working);
+            return;
+        }
+        ProgramConfig read = pending;
+        if (read == null) {
             return;
         }
         pending = null;
-        handled = config;
+        handled = read;
         unconfirmedLayers.addAll(pendingLayers);
         pendingLayers.clear();
 
-        String knownFailure = failures.get(config.input().digest());
+        if (!isInRejectedRollout(read)) {
+            apply(read, splays);
+            return;
+        }
+        reportRejectedRollouts(read);
+        if (working != null && mode == UpdateMode.RELOAD_FROM_PARLEY) {
+            // A reload would make the program read the rejected values.
+            confirmWorkingLayers();
+        } else {
+            apply(read.stable(), splays);
+        }
+    }
+
+    private void apply(ProgramConfig config, boolean splays) {
+        Optional<String> knownFailure = rejections.reasonForConfig(config);
         if (working == null) {
             begin(Purpose.FIRST_START, config, CHECK, INSTALL, START, VERIFY);
-        } else if (knownFailure != null) {
-            reject(config, knownFailure);
+        } else if (knownFailure.isPresent()) {
+            reject(config, formerLayers(), knownFailure.get());
             confirmWorkingLayers();
         } else if (config.looksLike(working) && !hasReadRejected) {
             accept(config);
-        } else if (mode != UpdateMode.RESTART) {
+        } else if (canReload(config)) {
             begin(Purpose.CHANGE, config, CHECK, INSTALL, RELOAD, VERIFY);
         } else if (splays) {
             begin(Purpose.CHANGE, config, CHECK, SPLAY, INSTALL, STOP, START, VERIFY);
         } else {
             begin(Purpose.CHANGE, config, CHECK, INSTALL, STOP, START, VERIFY);
+        }
+    }
+
+    private boolean canReload(ProgramConfig config) {
+        return mode != UpdateMode.RESTART && config.input().names().containsAll(loadedNames);
+    }
+
+    /** Does not wait for the roll-out to stop: it may tolerate some rejections, or the cluster may be unreachable. */
+    private void restoreStable(ProgramConfig rejected) {
+        reportRejectedRollouts(rejected);
+        ProgramConfig stable = cached.orElse(rejected.stable());
+        working = stable;
+        if (rejected.looksLike(stable)) {
+            keepRunning();
+        } else if (mode == UpdateMode.RELOAD_FROM_PARLEY) {
+            hasReadRejected = true;
+            keepRunning();
+        } else {
+            log("reverting to the stable configuration");
+            if (canReload(stable)) {
+                begin(Purpose.REVERT, stable, CHECK, INSTALL, RELOAD, VERIFY);
+            } else {
+                begin(Purpose.REVERT, stable, CHECK, INSTALL, STOP, START, VERIFY);
+            }
         }
     }
 
@@ -167,7 +261,15 @@ final class RunStateMachine {
 
     private void perform(Attempt next) {
         attempt = next;
-        actions.add(new PerformStep(next.steps().getFirst(), next.config()));
+        RunStep step = next.steps().getFirst();
+        if (step == START) {
+            loadedNames.clear();
+        }
+        if (step == START || step == RELOAD) {
+            ProgramConfig loaded = mode == UpdateMode.RELOAD_FROM_PARLEY ? requireNonNull(handled) : next.config();
+            loadedNames.addAll(loaded.input().names());
+        }
+        actions.add(new PerformStep(step, next.config()));
     }
 
     private void advance(Attempt current, RunStep succeeded) {
@@ -194,13 +296,59 @@ final class RunStateMachine {
                 working = config;
                 confirmWorkingLayers();
             }
+            case TRIAL -> {}
+        }
+        failedProbes = 0;
+        onTrial().forEach(rollout -> actions.add(new ConfirmRollout(rollout)));
+    }
+
+    private void probeFailed(String reason) {
+        if (++failedProbes >= FAILED_PROBES_MAX) {
+            failTrial("no longer ready; " + reason);
+        }
+        handlePending(true);
+    }
+
+    /** The program has failed with the working configuration. Outside a roll-out, no value is blamed for that. */
+    private void failTrial(String reason) {
+        Set<Long> suspects = onTrial();
+        if (working != null && working.isCanary() && !suspects.isEmpty()) {
+            rejectRollouts(suspects, reason);
+            reject(working, working.stable().layers(), reason);
+        }
+    }
+
+    private Set<Long> onTrial() {
+        Set<Long> rollouts = new TreeSet<>(openRollouts);
+        rollouts.retainAll(working == null ? Set.of() : working.rollouts());
+        return rollouts;
+    }
+
+    private void postpone(Attempt current, String reason) {
+        ProgramConfig config = current.config();
+        boolean canRetry = current.purpose() == Purpose.CHANGE;
+        if (blocked == null || !canRetry) {
+            log(config + " cannot be applied" + (canRetry ? " yet: " : ": ") + reason);
+            if (openRollouts.isEmpty()) {
+                // The report shows why this instance is behind. During a roll-out, it would count against the value.
+                reportLayers(config, formerLayers(), reason);
+            }
+        }
+        if (canRetry) {
+            blocked = pending == null ? handled : null;
+            keepRunning();
+        } else {
+            actions.add(new ExitRun(ExitCode.FAILED));
         }
     }
 
     private void programEnded(Attempt current, RunStep step, ProgramEnded ended) {
         boolean isFirstStart = working == null;
-        if (step == CHECK || step == SPLAY) {
-            // The program has not seen the new configuration, which is therefore not to blame.
+        if (step == CHECK || step == SPLAY || step == PROBE) {
+            // The program has ended with the working configuration. It may be a job, so it is not started again.
+            if (ended.exitCode() != ExitCode.OK) {
+                failTrial(ended.reason());
+            }
             actions.add(new ExitRun(ended.exitCode()));
         } else if (isFirstStart && ended.exitCode() == ExitCode.OK) {
             // A short job that has done its work.
@@ -215,28 +363,58 @@ final class RunStateMachine {
     private void fail(Attempt failed, String reason, RunStep step, Optional<Integer> programExit) {
         ProgramConfig config = failed.config();
         var exit = new ExitRun(programExit.filter(code -> code != ExitCode.OK).orElse(ExitCode.FAILED));
-        Optional<ProgramConfig> former = former();
-        if (former.filter(config::looksLike).isPresent()) {
+        if (working == null && config.isCanary()) {
+            failCanaryStart(config, reason, exit);
+        } else if (isLastResort(config, step)) {
             log("the configuration that worked before fails now: " + reason);
+            failTrial(reason);
             actions.add(exit);
-            return;
+        } else {
+            if (working != null) {
+                Set<Long> added = new TreeSet<>(config.rollouts());
+                added.removeAll(working.rollouts());
+                rejectRollouts(added, reason);
+            }
+            blocked = null;
+            reject(config, formerLayers(), reason);
+            recover(step, programExit.isEmpty() && step != START, exit);
         }
-        reject(config, reason);
-        if (former.isEmpty()) {
+    }
+
+    /** Without a cache, a failed first start is never followed by a second one, so that no job runs twice. */
+    private void failCanaryStart(ProgramConfig config, String reason, ExitRun exit) {
+        rejectRollouts(config.rollouts(), reason);
+        reject(config, config.stable().layers(), reason);
+        if (cached.isPresent()) {
+            log("starting with the stable configuration");
+            begin(Purpose.FIRST_START, config.stable(), STOP, CHECK, INSTALL, START, VERIFY);
+        } else {
+            actions.add(exit);
+        }
+    }
+
+    /** Whether nothing is left to fall back to. The values of a roll-out that was reverted are no fallback for the stable ones. */
+    private boolean isLastResort(ProgramConfig config, RunStep failedStep) {
+        return former().filter(config::looksLike).isPresent()
+                || (failedStep != CHECK && cached.filter(config::looksLike).isPresent());
+    }
+
+    private void recover(RunStep failedStep, boolean isProgramRunning, ExitRun exit) {
+        if (former().isEmpty()) {
             actions.add(exit);
         } else if (working == null) {
-            log("starting from the cache, with " + former.get());
-            begin(Purpose.CACHED_START, former.get(), STOP, CHECK, INSTALL, START, VERIFY);
-        } else if (step == CHECK || step == INSTALL) {
+            log("starting from the cache, with " + cached.orElseThrow());
+            begin(Purpose.CACHED_START, cached.orElseThrow(), STOP, CHECK, INSTALL, START, VERIFY);
+        } else if (failedStep == CHECK) {
             keepRunning();
         } else if (mode != UpdateMode.RELOAD_FROM_PARLEY) {
             log("reverting to " + working);
-            if (mode == UpdateMode.RESTART || programExit.isPresent()) {
-                begin(Purpose.REVERT, working, INSTALL, STOP, START, VERIFY);
-            } else {
+            if (isProgramRunning && canReload(working)) {
                 begin(Purpose.REVERT, working, INSTALL, RELOAD, VERIFY);
+            } else {
+                begin(Purpose.REVERT, working, INSTALL, STOP, START, VERIFY);
             }
-        } else if (programExit.isEmpty()) {
+        } else if (isProgramRunning) {
             hasReadRejected = true;
             keepRunning();
         } else {
@@ -260,19 +438,52 @@ final class RunStateMachine {
 
     private void accept(ProgramConfig config) {
         working = config;
-        hasReadRejected = false;
-        // Saved first, so that a client that is reported as having applied a value also has it after an outage.
-        actions.add(new SaveConfig(config));
+        blocked = null;
+        hasReadRejected = mode == UpdateMode.RELOAD_FROM_PARLEY && isInRejectedRollout(requireNonNull(handled));
+        rejections.forgetConfig(config);
+        ProgramConfig stable = config.stable();
+        if (rejections.reasonForConfig(stable).isEmpty()
+                && stable.input().problem().isEmpty()) {
+            cached = Optional.of(stable);
+            // Saved first, so that a client that has reported a stable value also has it after an outage.
+            actions.add(new SaveConfig(stable));
+        }
         confirmWorkingLayers();
     }
 
-    private void reject(ProgramConfig config, String reason) {
+    /** @param goodLayers layers with the same entries as these are not blamed */
+    private void reject(ProgramConfig config, Map<String, String> goodLayers, String reason) {
         log("rejected " + config + ": " + reason);
-        failures.put(config.input().digest(), reason);
-        if (failures.size() > FAILURES_REMEMBERED) {
-            failures.remove(failures.keySet().iterator().next());
+        rejections.addConfig(config, reason);
+        reportLayers(config, goodLayers, reason);
+    }
+
+    private void rejectRollouts(Set<Long> rollouts, String reason) {
+        for (long rollout : rollouts) {
+            openRollouts.remove(rollout);
+            rejections.addRollout(rollout, reason);
+            actions.add(new RejectRollout(rollout, reason));
         }
-        for (String prefix : config.layersChangedSince(formerLayers())) {
+    }
+
+    private boolean isInRejectedRollout(ProgramConfig config) {
+        return rejections.reasonForRollouts(config).isPresent();
+    }
+
+    /** Reports a rejection that was decided elsewhere: by the cluster, before a restart, or for an earlier read. */
+    private void reportRejectedRollouts(ProgramConfig config) {
+        if (rejections.reasonForConfig(config).isEmpty()) {
+            String reason = rejections.reasonForRollouts(config).orElseThrow();
+            log(config + " has values of a roll-out that this instance has rejected: " + reason);
+            // The layers do not tell which roll-out changed them, so a report could otherwise stop an innocent one.
+            if (rejections.hasAllRollouts(config)) {
+                reportLayers(config, config.stable().layers(), reason);
+            }
+        }
+    }
+
+    private void reportLayers(ProgramConfig config, Map<String, String> goodLayers, String reason) {
+        for (String prefix : config.layersChangedSince(goodLayers)) {
             unconfirmedLayers.add(prefix);
             actions.add(new ReportLayer(prefix, config.revision(), Optional.of(reason)));
         }

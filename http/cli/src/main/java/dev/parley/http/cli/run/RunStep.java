@@ -20,5 +20,8 @@ enum RunStep {
     RELOAD,
 
     /** Waits until {@code --ready} succeeds, or until the program has lived for {@code --settle}. */
-    VERIFY
+    VERIFY,
+
+    /** Checks that the program is still running, and runs {@code --ready} once, if there is one. */
+    PROBE
 }

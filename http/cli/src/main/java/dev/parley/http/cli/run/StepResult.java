@@ -8,6 +8,9 @@ sealed interface StepResult {
 
     record StepFailed(String reason) implements StepResult {}
 
+    /** The machine is at fault and not the configuration, as when the disk is full. */
+    record StepBlocked(String reason) implements StepResult {}
+
     /** The program ended by itself during the step. */
     record ProgramEnded(int exitCode, String reason) implements StepResult {}
 }

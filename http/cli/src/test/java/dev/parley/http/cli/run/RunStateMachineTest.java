@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.http.cli.run.RunAction.ConfirmRollout;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
 import dev.parley.http.cli.run.RunAction.PerformStep;
+import dev.parley.http.cli.run.RunAction.RejectRollout;
 import dev.parley.http.cli.run.RunAction.ReportLayer;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
 import dev.parley.http.cli.run.StepResult.ProgramEnded;
+import dev.parley.http.cli.run.StepResult.StepBlocked;
 import dev.parley.http.cli.run.StepResult.StepFailed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +46,7 @@ final class RunStateMachineTest {
         hidden values need no restart         | RESTART | 2=a1,x | save2 +base@2
         a secret that was sealed again        | RESTART | 2=a,x | save2 +base@2 +prod@2
         a failed check leaves the program be  | RESTART | 2=a,y CHECK:fails | CHECK2 -prod@2
-        so does a file that is not written    | RELOAD_FILE | 2=a,y INSTALL:fails | CHECK2 INSTALL2 -prod@2
+        so does a file that is not written    | RELOAD_FILE | 2=a,y INSTALL:blocked | CHECK2 INSTALL2 -prod@2
         so does an input that has no form     | RESTART | 2=a,! | -prod@2
         a fatal value is reverted             | RESTART | 2=a,y VERIFY:exit1 3=a,x | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -prod@2 INSTALL1 STOP1 START1 VERIFY1 save3 +prod@3
         a server must not even exit with 0    | RESTART | 2=a,y VERIFY:exit0 | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -prod@2 INSTALL1 STOP1 START1 VERIFY1
@@ -81,6 +85,80 @@ final class RunStateMachineTest {
                 UpdateMode.RESTART, true, Optional.ofNullable(cached).map(RunStateMachineTest::config));
 
         assertEquals(expected, play(machine, events));
+    }
+
+    /**
+     * {@code 2=a,y#7} is a read with the values of roll-out 7, whose stable layers are a and x. {@code +#7} confirms that roll-out, and
+     * {@code -#7} rejects it. {@code rejected7} and {@code over7} are verdicts of the cluster. Each case begins with roll-out 7 on trial.
+     */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        each passed probe confirms          | RESTART | tick tick | PROBE2 +#7 PROBE2 +#7
+        a crash rejects and exits           | RESTART | tick PROBE:exit3 | PROBE2 -#7 -prod@2 exit3
+        so does a crash after a reload      | RELOAD_FILE | tick PROBE:exit3 | PROBE2 -#7 -prod@2 exit3
+        so does a crash before a change     | RESTART | 3=b,y#7#8 SPLAY:exit3 | CHECK3 SPLAY3 -#7 -prod@2 exit3
+        a job may end with 0                | RESTART | tick PROBE:exit0 | PROBE2 exit0
+        failures must be consecutive        | RESTART | unready unready tick unready unready | PROBE2 PROBE2 PROBE2 +#7 PROBE2 PROBE2
+        three failures restore by a restart | RESTART | unready unready unready tick 3=a,x | PROBE2 PROBE2 PROBE2 -#7 -prod@2 CHECK0 INSTALL0 STOP0 START0 VERIFY0 save3 +prod@3
+        or by a reload                      | RELOAD_FILE | unready unready unready | PROBE2 PROBE2 PROBE2 -#7 -prod@2 CHECK0 INSTALL0 RELOAD0 VERIFY0
+        or once the roll-out has stopped    | RELOAD_FROM_PARLEY | unready unready unready 3=a,x | PROBE2 PROBE2 PROBE2 -#7 -prod@2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save3 +prod@3
+        the cluster's verdict restores too  | RESTART | rejected7 | -prod@2 CHECK0 INSTALL0 STOP0 START0 VERIFY0
+        a finished value is cached          | RESTART | 3=a,y tick | save3 +base@3 +prod@3
+        a trial that is over needs no probe | RESTART | tick over7 tick | PROBE2 +#7
+        an aborted value is no fallback     | RELOAD_FILE | 3=a,x VERIFY:fails | CHECK3 INSTALL3 RELOAD3 VERIFY3 exit1
+        an early failure blames the new one | RESTART | 3=b,y#7#8 CHECK:fails tick | CHECK3 -#8 -base@3 PROBE2 +#7
+        a late failure blames both          | RELOAD_FILE | 3=b,y#7#8 tick PROBE:exit3 | CHECK3 INSTALL3 RELOAD3 VERIFY3 save0 +base@3 +#7 +#8 PROBE3 -#7 -#8 -base@3 -prod@3 exit3
+        an untried one is not judged        | RELOAD_FILE | rejected7 3=b,y#7#8 tick | -prod@2 CHECK0 INSTALL0 RELOAD0 VERIFY0 save0
+        """)
+    void aValueOnTrial(String name, UpdateMode mode, String events, String expected) {
+        var machine = new RunStateMachine(mode, true, Optional.empty());
+        assertTrue(play(machine, "1=a,x 2=a,y#7").endsWith("VERIFY2 save0 +prod@2 +#7"));
+
+        assertEquals(expected, play(machine, events));
+    }
+
+    /** The entry K is a name that {@code --restart-on-removal} tracks. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a new roll-out gets a new attempt  | 2=a,y#7 CHECK:fails 3=a,y#8 4=a,y | CHECK2 -#7 -prod@2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save0 +base@3 +prod@3 +#8 save4 +base@4 +prod@4
+        a hidden value is not blamed       | 2=a1,x#7 tick tick PROBE:exit3 | save0 +base@2 PROBE2 +#7 PROBE2 exit3
+        a full disk is retried, not blamed | 2=a,y#7 INSTALL:blocked tick tick | CHECK2 INSTALL2 PROBE1 CHECK2 INSTALL2 RELOAD2 VERIFY2 save0 +prod@2 +#7 PROBE2 +#7
+        a stop ends the retries            | 2=a,y#7 INSTALL:blocked 3=a,x tick | CHECK2 INSTALL2 save3 +prod@3
+        a removed name restarts            | 2=a,xK#7 3=a,x | CHECK2 INSTALL2 RELOAD2 VERIFY2 save0 +prod@2 +#7 CHECK3 SPLAY3 INSTALL3 STOP3 START3 VERIFY3 save3 +prod@3
+        also after a failed reload         | 2=a,xK#7 RELOAD:fails | CHECK2 INSTALL2 RELOAD2 -#7 -prod@2 INSTALL1 STOP1 START1 VERIFY1
+        """)
+    void aRolloutReachesARunningProgram(String name, String events, String expected) {
+        aRunningProgram(name, UpdateMode.RELOAD_FILE, events, expected);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a rejected value is not tried    |       | rejected7 2=a,y#7 tick | -prod@2 CHECK0 INSTALL0 START0 VERIFY0 save0 +base@2
+        a job confirms                   |       | 2=a,y#7 VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 save0 +base@2 +prod@2 +#7 exit0
+        a failed job does not run twice  |       | 2=a,y#7 VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -#7 -prod@2 exit3
+        an outdated cache is no excuse   | 1=a,y | 2=a,y#7 CHECK:fails | CHECK2 -#7 -prod@2 STOP0 CHECK0 INSTALL0 START0 VERIFY0 save0 +base@2
+        a full disk rejects nothing      |       | 2=a,y#7 INSTALL:blocked | CHECK2 INSTALL2 exit1
+        """)
+    void theFirstStartDuringARollout(String name, String cached, String events, String expected) {
+        theFirstStart(name, cached, events, expected);
+    }
+
+    @Test
+    void aStableValueThatFailedIsNeitherCachedNorRestored() {
+        var machine = new RunStateMachine(UpdateMode.RELOAD_FILE, true, Optional.empty());
+        play(machine, "1=a,w 2=a,x CHECK:fails");
+
+        assertEquals(
+                "CHECK3 INSTALL3 RELOAD3 VERIFY3 +prod@3 +#7 -prod@3 CHECK1 INSTALL1 RELOAD1 VERIFY1",
+                play(machine, "3=a,y#7 rejected7"));
+    }
+
+    @Test
+    void onceRejectsButNeverRestarts() {
+        var machine = new RunStateMachine(UpdateMode.RESTART, false, Optional.empty());
+        play(machine, "2=a,y#7 unready unready");
+
+        assertEquals("PROBE2 -#7 -prod@2", play(machine, "unready rejected7 tick"));
     }
 
     @Test
@@ -161,7 +239,7 @@ final class RunStateMachineTest {
                     saved = save.config();
                 }
                 case LogLine line -> assertNotEquals("", line.text());
-                case ExitRun exit -> throw new AssertionError(seed + ": " + exit);
+                default -> throw new AssertionError(seed + ": " + action);
             }
         }
 
@@ -216,18 +294,15 @@ final class RunStateMachineTest {
     }
 
     private static String play(RunStateMachine machine, String script) {
-        Deque<String> events = new ArrayDeque<>(List.of(script.split(" ")));
+        Deque<String> events = new ArrayDeque<>(
+                List.of(script.replace("unready", "tick PROBE:fails").split(" ")));
         Deque<RunAction> actions = new ArrayDeque<>();
         List<String> words = new ArrayList<>();
         while (!actions.isEmpty() || !events.isEmpty()) {
             switch (actions.poll()) {
-                case null -> {
-                    String event = events.remove();
-                    actions.addAll(
-                            event.equals("unreachable")
-                                    ? machine.nodesUnreachable("down")
-                                    : machine.configRead(config(event)));
-                }
+                case null -> actions.addAll(deliver(machine, events.remove()));
+                case ConfirmRollout confirm -> words.add("+#" + confirm.rollout());
+                case RejectRollout reject -> words.add("-#" + reject.rollout());
                 case PerformStep perform -> {
                     words.add(perform.step().name() + perform.config().revision());
                     boolean isScripted = !events.isEmpty() && events.peek().startsWith(perform.step() + ":");
@@ -243,7 +318,20 @@ final class RunStateMachineTest {
         return String.join(" ", words);
     }
 
+    private static List<RunAction> deliver(RunStateMachine machine, String event) {
+        return switch (event) {
+            case "unreachable" -> machine.nodesUnreachable("down");
+            case "tick" -> machine.tick();
+            case "rejected7" -> machine.trialEnded(new TrialVerdict(7, Optional.of("killed")));
+            case "over7" -> machine.trialEnded(new TrialVerdict(7, Optional.empty()));
+            default -> machine.configRead(config(event));
+        };
+    }
+
     private static List<RunAction> endStep(RunStateMachine machine, String event) {
+        if (event.equals("blocked")) {
+            return machine.stepEnded(new StepBlocked("disk full"));
+        }
         if (event.equals("fails")) {
             return machine.stepEnded(new StepFailed("failed"));
         }
@@ -257,13 +345,25 @@ final class RunStateMachineTest {
     }
 
     private static ProgramConfig config(String text) {
+        List<String> words = List.of(text.split("#"));
+        if (words.size() > 1) {
+            Set<Long> rollouts =
+                    new TreeSet<>(words.stream().skip(1).map(Long::valueOf).toList());
+            return config(words.getFirst()).inRollouts(rollouts, config("0=a,x"));
+        }
         String[] parts = text.split("[=,]", -1);
         Map<String, String> layers = new HashMap<>(Map.of("base", parts[1], "prod", parts[2]));
         layers.values().removeIf(String::isEmpty);
         String visible = (parts[1] + "," + parts[2]).replaceAll("\\d", "");
         ProgramInput input = text.contains("!")
                 ? ProgramInput.unusable("no form")
-                : new ProgramInput(visible, Map.of(), "", List.of(), Optional.empty());
+                : new ProgramInput(
+                        visible,
+                        Map.of(),
+                        "",
+                        List.of(),
+                        Optional.empty(),
+                        text.contains("K") ? Set.of("K") : Set.of());
         return new ProgramConfig(Long.parseLong(parts[0]), layers, input, text);
     }
 }
