@@ -56,6 +56,8 @@ final class RunLoopTest {
 
     private static final String SERVES = "grep -qsx \"$DB_POOL\" \"$DIR/${PARLEY_CLIENT%%,*}.serves\"";
 
+    private static final String CRASHES_ON_DEMAND = "until [ -e \"$DIR/crash\" ]; do sleep 0.1; done; exit 3";
+
     private static TestServer server;
 
     @TempDir
@@ -111,6 +113,67 @@ final class RunLoopTest {
         assertEquals(List.of("20"), lines("web-2"));
         assertEquals(List.of("20"), lines("web-3"));
         assertEquals("running", state(server.get(otherLayer).json()));
+    }
+
+    @Test
+    void aLateCrashIsRememberedByTheClusterWhileTheRolloutGoesOn() throws Exception {
+        set("tolerant/prod/db/pool", "20");
+        String rollout = beginRollout("tolerant/prod/db/pool", "30", 2);
+        TestRun run = run(node(), CRASHES_ON_DEMAND, "tolerant", "--client", "t,zone=a", "--settle", "0s");
+        awaitReport("t", "tolerant/prod/", "applied", 0);
+
+        Files.createFile(directory.resolve("crash"));
+        assertEquals(3, run.awaitExit());
+        runServer(node(), "tolerant", "--client", "t,zone=a");
+
+        await(() -> lines("t"), List.of("20")::equals);
+        assertEquals("running", state(server.get(rollout).json()));
+        assertEquals(
+                "rejected", server.get(rollout).json().at("/reports/0/status").asText());
+    }
+
+    @Test
+    void aRejectionThatCouldNotBeDeliveredIsSentAfterTheNextStart() throws Exception {
+        String cache = fillCache("cut");
+        String rollout = beginRollout("cut/prod/db/pool", "30");
+        int port = TestPorts.free(1);
+        HttpServer proxy = proxy(port, 0);
+        TestRun run = run(
+                "127.0.0.1:" + port,
+                CRASHES_ON_DEMAND,
+                "cut",
+                "--client",
+                "c,zone=a",
+                "--cache",
+                cache,
+                "--settle",
+                "0s");
+        awaitReport("c", "cut/prod/", "applied", 0);
+
+        proxy.stop(0);
+        Files.createFile(directory.resolve("crash"));
+        assertEquals(3, run.awaitExit());
+        assertEquals("running", state(server.get(rollout).json()));
+        runServer(node(), "cut", "--client", "c,zone=a", "--cache", cache);
+
+        await(
+                () -> server.get(rollout).json().path("reason").asText(),
+                reason -> reason.startsWith("c rejected it: exit code 3"));
+        await(() -> lines("c"), List.of("20")::equals);
+    }
+
+    @Test
+    void aValueIsCachedOnlyWhenItsRolloutHasFinished() throws Exception {
+        String cache = fillCache("staged");
+        String rollout = beginRollout("staged/prod/db/pool", "30");
+        runServer(node(), "staged", "--client", "g,zone=a", "--cache", cache);
+        awaitReport("g", "staged/prod/", "applied", 0);
+        assertEquals(List.of("30"), lines("g.serves"));
+        assertTrue(lines("cache/staged@prod.json").getFirst().contains("\"db/pool\":20"));
+
+        server.post(rollout + ":finish", "{}");
+
+        await(() -> lines("cache/staged@prod.json").getFirst(), cached -> cached.contains("\"db/pool\":30"));
     }
 
     @Test
@@ -282,8 +345,8 @@ final class RunLoopTest {
         return run;
     }
 
-    /** @param status of every answer, or 0 to pass requests on to the node, without their headers */
-    private void proxy(int port, int status) throws IOException {
+    /** @param status of every answer, or 0 to pass requests on to the node, without long polling */
+    private HttpServer proxy(int port, int status) throws IOException {
         HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         proxy.createContext("/", exchange -> {
             try (exchange) {
@@ -296,12 +359,17 @@ final class RunLoopTest {
         });
         proxy.start();
         running.add(() -> proxy.stop(0));
+        return proxy;
     }
 
     private static void passOn(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
+        String session = exchange.getRequestHeaders().getFirst("Parley-Session");
+        String[] headers = session == null ? new String[0] : new String[] {"Parley-Session: " + session};
         HttpReply reply = server.send(
-                exchange.getRequestMethod(), exchange.getRequestURI().toString(), body);
+                exchange.getRequestMethod(), exchange.getRequestURI().toString(), body, headers);
+        reply.header("Parley-Rollouts")
+                .ifPresent(ids -> exchange.getResponseHeaders().set("Parley-Rollouts", ids));
         exchange.sendResponseHeaders(reply.status(), reply.bytes().length == 0 ? -1 : reply.bytes().length);
         exchange.getResponseBody().write(reply.bytes());
     }
@@ -318,8 +386,13 @@ final class RunLoopTest {
 
     /** @return the roll-out's address */
     private static String beginRollout(String path, String json) {
+        return beginRollout(path, json, 1);
+    }
+
+    private static String beginRollout(String path, String json, int rejectionsToStop) {
         HttpReply begun = server.post("/v1/config-rollouts", """
-                {"changes":[{"path":"%s","value":%s}],"stages":[{"labels":"zone=a","for":"1h"}]}""".formatted(path, json));
+                {"changes":[{"path":"%s","value":%s}],"stages":[{"labels":"zone=a","for":"1h"}],
+                 "stop_when":{"rejected":%d}}""".formatted(path, json, rejectionsToStop));
         return begun.header("Location").orElseThrow();
     }
 
