@@ -111,8 +111,10 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader) impl
                 record.revision(), record.atMillis(), record.node(), record.author(), changes, record.hash());
     }
 
+    /** A watch examines the changes of all paths before it selects its own, so this lookup does not make the client a reader. */
     private boolean isSeen(Key path, long revision) {
-        return at(Keyspace.CONFIG, path, revision)
+        return new ClientMap(source, client, Reader.NOBODY)
+                .at(Keyspace.CONFIG, path, revision)
                 .filter(version -> version.modRevision() == revision)
                 .isPresent();
     }

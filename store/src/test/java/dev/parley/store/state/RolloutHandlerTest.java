@@ -31,6 +31,7 @@ import dev.parley.store.view.Rollouts;
 import dev.parley.store.watch.Watch;
 import dev.parley.store.watch.WatchCursor;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,21 @@ final class RolloutHandlerTest {
         assertEquals("1", ConfigEntry.of(value).json().utf8());
         assertEquals(State.ABORTED, state(id));
         assertEquals(List.of(), Rollouts.underWay(script.map));
+    }
+
+    @Test
+    void aWatchThatPassesOverAStageDoesNotMakeItsClientAReader() {
+        long id = begun("a", "2");
+        List<Long> read = new ArrayList<>();
+        ClientMap map = new ClientMap(script.map, ZONE_A, (rollout, client, since) -> read.add(rollout));
+
+        assertEquals(
+                script.revision(), map.revision(script.revision()).orElseThrow().revision());
+        assertEquals(List.of(), read);
+
+        Live value = map.liveAt(Keyspace.CONFIG, Key.of("a"), script.revision()).orElseThrow();
+        assertEquals("2", ConfigEntry.of(value).json().utf8());
+        assertEquals(List.of(id), read);
     }
 
     /** The leader ticks every 8 s while nothing happens. */
