@@ -99,12 +99,16 @@ public final class Checkers {
                 ConfigHistoryChecker::new);
         add(
                 "rollout",
-                "set, rollout, read, watch, reject, history; clients see what their stage gives them",
+                "set, rollout, read, watch, reject, trial, history; clients see what their stage gives them",
                 RolloutChecker::new);
         add(
                 "backup",
                 "add, change, delete, backup, restored; a backup is the store at one revision",
                 BackupChecker::new);
+        add(
+                "real-clients",
+                "write, watched, hold, journal; watchers miss nothing, and jobs under a lock never overlap",
+                RealClientsChecker::new);
         add("stats", "any operations; each kind succeeded at least once", StatsChecker::new);
     }
 

@@ -17,7 +17,8 @@ import java.util.TreeSet;
  * Decides whether clients saw exactly the values that the stages of roll-outs gave them. The first stage is for zone a, the second for zone b.
  * The {@code history} that nodes returned at the end tells what was rolled out, taken back and set, and so what each zone must see at each
  * revision. A {@code read} of a zone returns a value, its {@code revision} and the {@code tag}, at which the value changed; a {@code watch} has
- * the changes {@code from} a revision up to the {@code next}; a {@code reject} of the value with a {@code tag} ends its roll-out.
+ * the changes {@code from} a revision up to the {@code next}; a {@code reject} of the value with a {@code tag} ends its roll-out,
+ * unless the client was still {@code unlisted} among its readers.
  */
 final class RolloutChecker implements Checker {
     private static final Set<String> CHANGES = Set.of("set", "rollout");
@@ -38,7 +39,9 @@ final class RolloutChecker implements Checker {
         Seen seen = new Seen(histories);
         operations.forEach(seen::check);
         return Verdict.of(
-                seen.findings, Map.of("given", Json.of(seen.given.size()), "taken-back", Json.of(seen.takenBack)));
+                        seen.findings,
+                        Map.of("given", Json.of(seen.given.size()), "taken-back", Json.of(seen.takenBack)))
+                .and(new CanaryChecker().check(history, limits));
     }
 
     private static long number(Json object, String name) {
@@ -153,7 +156,7 @@ final class RolloutChecker implements Checker {
                 case "read" -> read(operation);
                 case "watch" -> watch(operation);
                 case "reject" -> reject(operation);
-                case "history" -> {}
+                case "history", "trial" -> {}
                 default -> {
                     if (!CHANGES.contains(operation.f())) {
                         throw operation.unknownTo("rollout");
@@ -228,7 +231,10 @@ final class RolloutChecker implements Checker {
             long stage = number(reject.result(), "tag");
             long settled = given.getOrDefault(reject.key(), Map.of()).getOrDefault(stage, 0L);
             long reported = number(reject.result(), "revision");
-            if (reject.ok() && stage > compacted && settled > reported + 1) {
+            if (reject.ok()
+                    && !reject.result().get("unlisted").isTrue()
+                    && stage > compacted
+                    && settled > reported + 1) {
                 report(
                         "not-taken-back",
                         "It was rejected at revision " + reported + ", and in force until " + settled + ".",

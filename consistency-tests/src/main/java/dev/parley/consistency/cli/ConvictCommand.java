@@ -55,7 +55,7 @@ final class ConvictCommand implements Callable<Integer> {
             description = "Run only these wrong builds. Default: all.")
     private List<String> names = List.of();
 
-    @Option(names = "--quick", description = "Run only the five wrong builds that CI runs.")
+    @Option(names = "--quick", description = "Run only the wrong builds that CI runs.")
     private boolean quick;
 
     @Option(

@@ -91,7 +91,8 @@ final class RunCommand implements Callable<Integer> {
         Plan plan = plan();
         runner.fallBack(spec.commandLine().getErr());
         Path directory = output.directory(plan.name());
-        try (Cluster cluster = Usage.check(spec, () -> runner.open(directory.resolve("nodes"), faults))) {
+        try (Cluster cluster =
+                Usage.check(spec, () -> runner.open(directory.resolve("nodes"), faults, runner.isSecure()))) {
             Faults.single(faults).stream()
                     .filter(name -> !cluster.abilities()
                             .contains(Faults.named(name).orElseThrow().needs()))
@@ -138,12 +139,12 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private String command(Plan plan) {
-        return command(runner, plan);
+        return command(runner, plan, runner.isSecure());
     }
 
     /** Returns the command line that repeats a run. */
-    static String command(RunnerOptions runner, Plan plan) {
-        return "./parley consistency run" + runner.command() + " --workload " + plan.name()
+    static String command(RunnerOptions runner, Plan plan, boolean secure) {
+        return "./parley consistency run" + runner.command(secure) + " --workload " + plan.name()
                 + ApiOption.text(plan.apis())
                 + (plan.faults().isEmpty() ? "" : " --nemesis " + String.join(",", plan.faults())) + " --time "
                 + plan.time().toMillis() + "ms --clients "

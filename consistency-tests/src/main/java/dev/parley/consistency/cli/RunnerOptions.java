@@ -61,6 +61,11 @@ final class RunnerOptions {
                     "Test local processes of this etcd program instead of Parley, to check the suite itself. Needs --api etcd.")
     private String etcd = "";
 
+    @Option(
+            names = "--secure",
+            description = "The nodes require TLS and enforce access control. Needs docker and embedded ZooKeeper.")
+    private boolean secure;
+
     @Mixin
     private BuildOptions builds;
 
@@ -91,7 +96,11 @@ final class RunnerOptions {
         }
     }
 
-    boolean canChangeVoters() {
+    boolean isSecure() {
+        return secure;
+    }
+
+    boolean hasEmbeddedEnsembleInContainers() {
         return !usesProcesses() && zookeeper.equals("embedded") && nodes > 1;
     }
 
@@ -112,7 +121,11 @@ final class RunnerOptions {
      * @param faults names of the faults that must be possible
      * @throws IllegalArgumentException when the options contradict each other
      */
-    Cluster open(Path directory, List<String> faults) {
+    Cluster open(Path directory, List<String> faults, boolean secured) {
+        if (secured && (!endpoints.isEmpty() || usesProcesses() || !zookeeper.equals("embedded"))) {
+            throw new IllegalArgumentException(
+                    "--secure needs --runner docker and --zookeeper embedded, and cannot be used with --endpoints");
+        }
         if (!endpoints.isEmpty()) {
             return new Endpoints(endpoints);
         }
@@ -143,6 +156,7 @@ final class RunnerOptions {
                                 settings,
                                 single.contains("clock"),
                                 single.contains("disk-full"),
+                                secured,
                                 build.overlay()),
                         directory);
             }
@@ -151,14 +165,14 @@ final class RunnerOptions {
     }
 
     /** Returns the options that describe the same cluster again. */
-    String command() {
+    String command(boolean secured) {
         if (endpoints.isEmpty() && !etcd.isEmpty()) {
             return " --etcd " + etcd + " --nodes " + nodes;
         }
         return endpoints.isEmpty()
                 ? " --runner " + runner + " --nodes " + nodes
                         + (zookeeper.equals("external") ? " --zookeeper external" : "")
-                        + (variant.isEmpty() ? "" : " --variant " + variant)
+                        + (secured ? " --secure" : "") + (variant.isEmpty() ? "" : " --variant " + variant)
                 : " --endpoints "
                         + String.join(",", endpoints.stream().map(URI::toString).toList());
     }

@@ -50,7 +50,7 @@ final class SuiteCommand implements Callable<Integer> {
 
         @Option(
                 names = "--full",
-                description = "Run each workload with each of five groups of faults. This takes more than an hour.")
+                description = "Run each workload with each of six groups of faults. This takes more than an hour.")
         private boolean full;
     }
 
@@ -70,7 +70,8 @@ final class SuiteCommand implements Callable<Integer> {
             names = "--group",
             split = ",",
             paramLabel = "GROUP",
-            description = "With --full, run only these groups: process, network, clock, disk, membership, voters.")
+            description =
+                    "With --full, run only these groups: process, network, clock, disk, membership, voters, secure.")
     private List<String> groups = List.of();
 
     @Option(
@@ -103,10 +104,10 @@ final class SuiteCommand implements Callable<Integer> {
         SuiteFiles files = new SuiteFiles(resume == null ? output.directory("suite") : resume);
         Terms terms = terms(files);
         Suite suite = new Suite(
-                runner::open,
+                (directory, faults, secure) -> runner.open(directory, faults, secure || runner.isSecure()),
                 run -> new Plan(run.workload(), run.faults(), terms.each(), CLIENTS, RATE, terms.seed(), TIMEOUT)
                         .by(run.apis()),
-                plan -> RunCommand.command(runner, plan),
+                (run, plan) -> RunCommand.command(runner, plan, run.isSecure() || runner.isSecure()),
                 runner.jar(),
                 files);
         List<SuiteRun> all = all();
@@ -147,7 +148,7 @@ final class SuiteCommand implements Callable<Integer> {
     private List<SuiteRun> chosen(List<SuiteRun> all) {
         List<SuiteRun> chosen = all.stream()
                 .filter(run -> workloads.isEmpty() || workloads.contains(run.workload()))
-                .filter(run -> runner.canChangeVoters() || !run.changesVoters())
+                .filter(run -> runner.hasEmbeddedEnsembleInContainers() || !(run.changesVoters() || run.isSecure()))
                 .filter(run -> groups.isEmpty() || groups.contains(run.group()))
                 .filter(run ->
                         !runner.usesProcesses() || extent.quick || run.group().equals("process"))

@@ -1,5 +1,6 @@
 package dev.parley.consistency.client;
 
+import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
@@ -22,10 +23,17 @@ import java.util.function.Predicate;
 
 /** Reads streams of events. Messages that arrived before a connection broke are kept. */
 public final class EventStream implements AutoCloseable {
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2))
-            .build();
+    private final ClusterCredentials credentials;
+    private final HttpClient http;
+
+    public EventStream(ClusterCredentials credentials) {
+        this.credentials = credentials;
+        this.http = credentials
+                .httpClient()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(Duration.ofSeconds(2))
+                .build();
+    }
 
     /** A message; {@code name} and {@code id} are empty when it had none. */
     public record Message(String name, String id, Json.Obj data) {}
@@ -58,7 +66,7 @@ public final class EventStream implements AutoCloseable {
 
     /** As {@link #read(URI, Map, Duration, Predicate)}, in another format. */
     public Session read(HttpRequest.Builder request, Format format, Duration time, Predicate<Message> last) {
-        request.timeout(time.plusSeconds(2));
+        credentials.authorize(request).timeout(time.plusSeconds(2));
         List<Message> messages = new ArrayList<>();
         int status = 0;
         try {

@@ -22,7 +22,7 @@ public final class MachineProbe {
     }
 
     private static Reply ask(Machine machine, String method, String path, Duration timeout) {
-        try (NodeClient client = new NodeClient(machine.name(), machine.url(), timeout)) {
+        try (NodeClient client = new NodeClient(machine, timeout)) {
             return client.send(method, path);
         }
     }
@@ -34,7 +34,7 @@ public final class MachineProbe {
 
     /** Whether the node serves linearizable reads and writes. */
     public static boolean isReady(Machine machine) {
-        try (NodeClient client = new NodeClient(machine.name(), machine.url(), READY_TIMEOUT)) {
+        try (NodeClient client = new NodeClient(machine, READY_TIMEOUT)) {
             return isReady(client);
         }
     }

@@ -1,5 +1,7 @@
 package dev.parley.consistency.client;
 
+import dev.parley.consistency.cluster.ClusterCredentials;
+import dev.parley.consistency.cluster.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -33,27 +35,32 @@ public final class NodeClient implements AutoCloseable {
 
     private final String name;
     private final URI base;
+    private final ClusterCredentials credentials;
     private final Duration timeout;
     private final Api api;
     private final HttpClient http;
 
     /** @param timeout how long to wait for an answer; after it the outcome of a write is unknown */
-    public NodeClient(String name, URI base, Duration timeout) {
+    public NodeClient(Machine machine, Duration timeout) {
         this(
-                name,
-                base,
+                machine.name(),
+                machine.url(),
+                machine.credentials(),
                 timeout,
                 Api.PARLEY,
-                HttpClient.newBuilder()
+                machine.credentials()
+                        .httpClient()
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(timeout.compareTo(Duration.ofSeconds(2)) < 0 ? timeout : Duration.ofSeconds(2))
                         .followRedirects(HttpClient.Redirect.NEVER)
                         .build());
     }
 
-    private NodeClient(String name, URI base, Duration timeout, Api api, HttpClient http) {
+    private NodeClient(
+            String name, URI base, ClusterCredentials credentials, Duration timeout, Api api, HttpClient http) {
         this.name = name;
         this.base = base;
+        this.credentials = credentials;
         this.timeout = timeout;
         this.api = api;
         this.http = http;
@@ -61,7 +68,7 @@ public final class NodeClient implements AutoCloseable {
 
     /** Returns a client of the same node by another API. It has the same connections, and is closed with this client. */
     public NodeClient by(Api other) {
-        return other == api ? this : new NodeClient(name, base, timeout, other, http);
+        return other == api ? this : new NodeClient(name, base, credentials, timeout, other, http);
     }
 
     /** The API by which workloads that know several ask the node. */
@@ -77,6 +84,14 @@ public final class NodeClient implements AutoCloseable {
         return base;
     }
 
+    public ClusterCredentials credentials() {
+        return credentials;
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return credentials.authorize(HttpRequest.newBuilder(URI.create(base + path)));
+    }
+
     /** Sends a request without a body. {@code path} is the encoded path with the query. */
     public Reply send(String method, String path) {
         return send(method, path, Map.of(), "");
@@ -84,8 +99,7 @@ public final class NodeClient implements AutoCloseable {
 
     /** Sends a request. */
     public Reply send(String method, String path, Map<String, String> headers, String body) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(base + path)).timeout(timeout);
+        HttpRequest.Builder request = request(path).timeout(timeout);
         headers.forEach(request::header);
         boolean bodiless = method.equals("GET") || method.equals("DELETE");
         request.method(method, bodiless ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
@@ -98,8 +112,7 @@ public final class NodeClient implements AutoCloseable {
      * @param time for the whole answer; when it is over, or the answer breaks off, the reply is lost and the file incomplete
      */
     public Reply save(String path, Path file, Duration time) {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(base + path)).timeout(time).build();
+        HttpRequest request = request(path).timeout(time).build();
         BodyHandler<InputStream> streamed = BodyHandlers.ofInputStream();
         BodyHandler<Body> handler = head -> head.statusCode() == 200
                 ? BodySubscribers.mapping(streamed.apply(head), Body.Streamed::new)

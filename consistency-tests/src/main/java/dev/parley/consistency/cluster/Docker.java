@@ -39,12 +39,19 @@ public final class Docker implements Cluster {
     private static final int HTTP_PORT = 7070;
     private static final int USER = 7070;
     private static final int DISK_MIB = 192;
+    private static final String SECRET = "a-secret-for-the-suite-only";
     private static final String OVERLAY = "/opt/parley/overlay";
 
     /** The entry point of the image with another class path. */
     private static final String WRONG_NODE = "exec java --enable-native-access=ALL-UNNAMED"
             + " --sun-misc-unsafe-memory-access=allow -Djava.net.preferIPv4Stack=true $PARLEY_JAVA_OPTIONS -cp "
             + OVERLAY + ":/opt/parley/parley.jar dev.parley.http.cli.Main node";
+
+    /**
+     * Between containers, Linux grows send buffers to megabytes. With the smaller buffers of a quiet link between machines, a large write to a
+     * silent peer blocks, and under TLS a blocked write also blocks the closing of its socket.
+     */
+    private static final Map<String, String> SMALL_SEND_BUFFERS = Map.of("net.ipv4.tcp_wmem", "4096 16384 65536");
 
     private final Path directory;
     private final Network network;
@@ -55,6 +62,7 @@ public final class Docker implements Cluster {
     private final Map<String, String> guestLogs = new HashMap<>();
     private final Kind kind;
     private final String prefix;
+    private final Optional<DockerSecurity> security;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReservedPorts reserved = new ReservedPorts();
     private int joined;
@@ -67,6 +75,7 @@ public final class Docker implements Cluster {
      * @param environment variables of every node
      * @param shiftableClocks whether nodes run under libfaketime
      * @param smallDisks whether each node has a disk of {@value #DISK_MIB} MiB, which can be filled
+     * @param secure whether the nodes require TLS and enforce access control; ZooKeeper must then be embedded
      * @param overlay classes that take precedence over those of the image's jar and make the nodes wrong on purpose
      */
     public record Kind(
@@ -76,6 +85,7 @@ public final class Docker implements Cluster {
             Map<String, String> environment,
             boolean shiftableClocks,
             boolean smallDisks,
+            boolean secure,
             Optional<Path> overlay) {}
 
     /** Starts the containers. Their data go to {@code directory}, which is created. They are also removed when this process is terminated. */
@@ -83,6 +93,9 @@ public final class Docker implements Cluster {
         this.directory = directory.toAbsolutePath();
         this.kind = kind;
         this.smallDisks = kind.smallDisks();
+        this.security = kind.secure()
+                ? Optional.of(new DockerSecurity(kind.image(), certificateDirectory()))
+                : Optional.empty();
         DockerNetwork own = DockerNetwork.make();
         this.network = own.network();
         this.prefix = own.prefix();
@@ -94,8 +107,11 @@ public final class Docker implements Cluster {
             for (int i = 1; i <= kind.nodes(); i++) {
                 machines.add(machine("n" + i, prefix + (10 + i), place(i)));
             }
+            security.ifPresent(secure ->
+                    secure.certify(machines.stream().map(Machine::name).toList()));
             servers.parallelStream().forEach(DockerMachine::create);
             machines.parallelStream().forEach(DockerMachine::create);
+            security.ifPresent(secure -> secure.enforceAccessControl(machines.getFirst(), SECRET));
         } catch (RuntimeException notStarted) {
             close();
             throw notStarted;
@@ -158,17 +174,19 @@ public final class Docker implements Cluster {
                             .withHostConfig(host.withBinds(binds).withCapAdd(Capability.NET_ADMIN));
                 })
                 .waitingFor(new StartedIsEnough());
-        return new DockerMachine(name, URI.create("tcp://" + address + ":2181"), address, disk, container);
+        return new DockerMachine(
+                name, URI.create("tcp://" + address + ":2181"), address, disk, container, Optional.empty());
     }
 
     private DockerMachine machine(String name, String address, Map<String, String> place) {
         Path disk = disk(name);
         int port = reserved.take();
+        String scheme = kind.secure() ? "https://" : "http://";
         Map<String, String> settings = new HashMap<>(kind.environment());
         settings.put("PARLEY_NODE_ID", name);
         settings.put("PARLEY_CLUSTER_ID", "consistency");
-        settings.put("PARLEY_CLUSTER_SECRET", "a-secret-for-the-suite-only");
-        settings.put("PARLEY_HTTP_ADVERTISE_URL", "http://" + name + ":" + HTTP_PORT);
+        settings.put("PARLEY_CLUSTER_SECRET", SECRET);
+        settings.put("PARLEY_HTTP_ADVERTISE_URL", scheme + name + ":" + HTTP_PORT);
         settings.put("PARLEY_LOGGING_FILE", "/var/lib/parley/parley.log");
         settings.put("PARLEY_HTTP_STOP_DELAY", "0s"); // Clients of the suite go to another node by themselves.
         settings.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");
@@ -179,6 +197,10 @@ public final class Docker implements Cluster {
         List<Bind> binds = new ArrayList<>(List.of(new Bind(disk.toString(), new Volume("/var/lib/parley"))));
         kind.overlay()
                 .ifPresent(overlay -> binds.add(new Bind(overlay.toString(), new Volume(OVERLAY), AccessMode.ro)));
+        security.ifPresent(secure -> {
+            binds.add(secure.bind());
+            settings.putAll(secure.settings(name));
+        });
         if (kind.shiftableClocks()) {
             binds.add(new Bind(clock(name).toString(), new Volume("/faketime")));
             String architecture = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
@@ -202,16 +224,17 @@ public final class Docker implements Cluster {
                     kind.overlay().ifPresent(overlay -> command.withEntrypoint("sh", "-c", WRONG_NODE));
                 })
                 .waitingFor(new StartedIsEnough());
-        return new DockerMachine(name, URI.create("http://127.0.0.1:" + port), address, disk, container);
+        return new DockerMachine(name, URI.create(scheme + "127.0.0.1:" + port), address, disk, container, security);
     }
 
-    private static void configure(CreateContainerCmd command, String name, String address, int port, List<Bind> binds) {
+    private void configure(CreateContainerCmd command, String name, String address, int port, List<Bind> binds) {
         HostConfig host = command.getHostConfig() == null ? HostConfig.newHostConfig() : command.getHostConfig();
         command.withHostName(name)
                 .withIpv4Address(address)
                 .withHostConfig(host.withPortBindings(new PortBinding(
                                 Ports.Binding.bindIpAndPort("127.0.0.1", port), ExposedPort.tcp(HTTP_PORT)))
                         .withBinds(binds)
+                        .withSysctls(kind.secure() ? SMALL_SEND_BUFFERS : Map.of())
                         .withCapAdd(Capability.NET_ADMIN));
     }
 
@@ -234,6 +257,12 @@ public final class Docker implements Cluster {
         }
         Shell.run(List.of("chown", USER + ":" + USER, disk.toString()));
         return disk;
+    }
+
+    private Path certificateDirectory() {
+        Path certificates = Directories.create(directory.resolve("pki"));
+        Shell.run(List.of("chown", USER + ":" + USER, certificates.toString()));
+        return certificates;
     }
 
     private Path clock(String name) {
@@ -287,6 +316,7 @@ public final class Docker implements Cluster {
         DockerMachine guest =
                 machine("g" + joined, prefix + (100 + joined % 100), Map.of("PARLEY_ZOOKEEPER_CONNECT", connect()));
         guests.add(guest);
+        security.ifPresent(secure -> secure.certify(List.of(guest.name())));
         guest.create();
         return guest;
     }
@@ -317,7 +347,8 @@ public final class Docker implements Cluster {
 
     @Override
     public String describe() {
-        return machines.size() + " containers" + (servers.isEmpty() ? "" : " and " + servers.size() + " of ZooKeeper");
+        return machines.size() + " containers" + (servers.isEmpty() ? "" : " and " + servers.size() + " of ZooKeeper")
+                + (kind.secure() ? " with TLS and access control" : "");
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container;
@@ -28,13 +29,21 @@ final class DockerMachine implements Machine {
     private final String address;
     private final Path disk;
     private final GenericContainer<?> container;
+    private final Optional<DockerSecurity> security;
 
-    DockerMachine(String name, URI url, String address, Path disk, GenericContainer<?> container) {
+    DockerMachine(
+            String name,
+            URI url,
+            String address,
+            Path disk,
+            GenericContainer<?> container,
+            Optional<DockerSecurity> security) {
         this.name = name;
         this.url = url;
         this.address = address;
         this.disk = disk;
         this.container = container;
+        this.security = security;
     }
 
     void create() {
@@ -62,6 +71,11 @@ final class DockerMachine implements Machine {
     @Override
     public URI url() {
         return url;
+    }
+
+    @Override
+    public ClusterCredentials credentials() {
+        return security.map(DockerSecurity::credentials).orElse(ClusterCredentials.NONE);
     }
 
     @Override
@@ -204,6 +218,11 @@ final class DockerMachine implements Machine {
             return false;
         }
         try {
+            if (security.isPresent()) {
+                // Bash cannot speak TLS. Only the leader has connections on its quorum port, 2888 or 0B48.
+                return !shell("cat /proc/net/tcp* | awk '$2 ~ /:0B48$/ && $4 == \"01\"'")
+                        .isBlank();
+            }
             String answer = shell(
                     "bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && timeout 2 cat <&3' 2>/dev/null ||"
                             + " true");

@@ -17,6 +17,10 @@ public interface Machine {
     /** Returns the URL at which clients reach the node. */
     URI url();
 
+    default ClusterCredentials credentials() {
+        return ClusterCredentials.NONE;
+    }
+
     State state();
 
     /** Sends SIGKILL and waits for the end of the process. */

@@ -18,7 +18,7 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
     /** The image that docker/build makes for tests. */
     public static final String IMAGE = "parley:test";
 
-    private static final String MAIN = "dev.parley.http.cli.Main";
+    public static final String MAIN = "dev.parley.http.cli.Main";
 
     public NodeBuild(Path java, Path jar, Optional<Path> overlay) {
         this(java, jar, overlay, IMAGE);

@@ -28,7 +28,7 @@ final class Compact implements Fault {
         compacted = 0;
         Machine machine =
                 cluster.machines().get(random.nextInt(cluster.machines().size()));
-        try (NodeClient node = new NodeClient(machine.name(), machine.url(), TIMEOUT)) {
+        try (NodeClient node = new NodeClient(machine, TIMEOUT)) {
             String newest = node.send("GET", "/v1/kv?count_only=true")
                     .member("revision")
                     .text();

@@ -2,6 +2,8 @@ package dev.parley.consistency.fault;
 
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.Machine;
+import java.util.List;
 import java.util.Random;
 
 /** One way in which things go wrong. An object serves one run and is used by one thread at a time. */
@@ -22,6 +24,14 @@ public interface Fault {
      * fault had no effect is no evidence that the cluster bears it.
      */
     String evidence(Cluster cluster);
+
+    /**
+     * Returns the machines that the active fault has taken out of the cluster, provided that all other machines are unharmed and connected to each
+     * other. The list is empty for other faults, during which availability is not judged.
+     */
+    default List<Machine> victims() {
+        return List.of();
+    }
 
     /** Repairs everything. May be called when nothing is wrong. */
     void end(Cluster cluster);

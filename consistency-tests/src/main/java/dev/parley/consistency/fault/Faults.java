@@ -4,11 +4,13 @@ import dev.parley.consistency.fault.DiskDamage.Damage;
 import dev.parley.consistency.fault.LeaderFault.Leader;
 import dev.parley.consistency.fault.Partition.Shape;
 import dev.parley.consistency.fault.ProcessFault.Targets;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,6 +42,10 @@ public final class Faults {
                 "pause-zookeeper",
                 "SIGSTOP to the server that leads ZooKeeper, until another one does",
                 () -> new LeaderFault(Leader.OF_ZOOKEEPER, Signal.STOP));
+        add(
+                "vanish-zookeeper",
+                "ZooKeeper's leader drops all packets for 12 s or more, during a large write",
+                () -> new VanishingLeader(Duration.ofSeconds(12)));
         add(
                 "kill-leader",
                 "SIGKILL to the node that leads, until another one does",
@@ -114,6 +120,13 @@ public final class Faults {
                 .flatMap(name -> Optional.ofNullable(ENTRIES.get(name)).stream())
                 .forEach(entry -> settings.putAll(entry.settings()));
         return settings;
+    }
+
+    /** Whether one of these faults can remove a node or its vote, after which a majority of the machines need not be a quorum. */
+    public static boolean canChangeQuorum(List<String> names) {
+        return single(names).stream()
+                .anyMatch(
+                        Set.of("membership", "shrink", "wipe-zookeeper", "wipe-beside-lagging", "disk-full")::contains);
     }
 
     /** Makes the fault of that name. Two names joined by {@code +} are both faults at once. */

@@ -22,6 +22,18 @@ final class LeaderFault implements Fault {
         /** The node that leads the nodes. */
         OF_NODES;
 
+        Optional<Machine> find(Cluster cluster) {
+            List<Machine> candidates =
+                    this == Leader.OF_ZOOKEEPER && !cluster.servers().isEmpty()
+                            ? cluster.servers()
+                            : cluster.machines();
+            return Polling.find(
+                    () -> candidates.stream()
+                            .filter(machine -> machine.state() == Machine.State.RUNNING && is(machine))
+                            .findFirst(),
+                    ELECTED_WITHIN);
+        }
+
         boolean is(Machine machine) {
             return switch (this) {
                 case OF_ZOOKEEPER -> machine.leadsZooKeeper();
@@ -50,32 +62,27 @@ final class LeaderFault implements Fault {
 
     @Override
     public String begin(Cluster cluster, Random random) {
-        hit = find(cluster);
+        hit = leader.find(cluster);
         Machine machine =
                 hit.orElseThrow(() -> new ClusterException("nobody led within " + ELECTED_WITHIN.toSeconds() + " s"));
         signal.sendTo(machine);
         return machine.name();
     }
 
-    private Optional<Machine> find(Cluster cluster) {
-        List<Machine> candidates =
-                leader == Leader.OF_ZOOKEEPER && !cluster.servers().isEmpty() ? cluster.servers() : cluster.machines();
-        return Polling.find(
-                () -> candidates.stream()
-                        .filter(machine -> machine.state() == Machine.State.RUNNING && leader.is(machine))
-                        .findFirst(),
-                ELECTED_WITHIN);
-    }
-
     /** Waits until another machine leads, because what happens then is what the fault is for. */
     @Override
     public String evidence(Cluster cluster) {
         return hit.filter(machine -> machine.state() != Machine.State.RUNNING)
-                .flatMap(machine -> find(cluster)
+                .flatMap(machine -> leader.find(cluster)
                         .map(next ->
                                 next.name() + " leads " + (leader == Leader.OF_ZOOKEEPER ? "ZooKeeper" : "the nodes")
                                         + " in place of " + machine.name()))
                 .orElse("");
+    }
+
+    @Override
+    public List<Machine> victims() {
+        return hit.stream().toList();
     }
 
     @Override

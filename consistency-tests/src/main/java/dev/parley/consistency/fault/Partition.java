@@ -58,6 +58,7 @@ final class Partition implements Fault {
 
     private final List<Shape> shapes;
     private final List<Cut> cuts = new ArrayList<>();
+    private List<Machine> minority = List.of();
 
     /** @param shapes of which one is chosen each time */
     Partition(List<Shape> shapes) {
@@ -108,6 +109,12 @@ final class Partition implements Fault {
                     }
                     case LEADER_SILENT -> leaderSilent(cluster);
                 };
+        minority = switch (shape) {
+            case ONE -> places(cluster, List.of(first));
+            case HALVES -> places(cluster, machines.subList(0, machines.size() / 2));
+            case ZOOKEEPER -> List.of(first);
+            default -> List.of();
+        };
         return shape + ": " + whom;
     }
 
@@ -196,6 +203,11 @@ final class Partition implements Fault {
                 .mapToLong(machine -> Long.parseLong(machine.shell(COUNT).strip()))
                 .sum();
         return dropped == 0 ? "" : dropped + " packets dropped";
+    }
+
+    @Override
+    public List<Machine> victims() {
+        return minority;
     }
 
     @Override

@@ -62,6 +62,11 @@ public final class ProcessFault implements Fault {
     }
 
     @Override
+    public List<Machine> victims() {
+        return List.copyOf(hit);
+    }
+
+    @Override
     public void end(Cluster cluster) {
         hit.forEach(Signal::undo);
         hit.clear();

@@ -129,7 +129,7 @@ final class VoterChanges implements Fault {
     }
 
     private static Reply request(SeatChange change, Machine node) {
-        try (NodeClient client = new NodeClient(node.name(), node.url(), CLIENT_TIMEOUT)) {
+        try (NodeClient client = new NodeClient(node, CLIENT_TIMEOUT)) {
             return client.send("POST", change.pathWith("timeout=3s"));
         }
     }

@@ -11,7 +11,7 @@ import dev.parley.consistency.json.Json;
  * @param f name of the operation
  * @param key the object of the operation; empty when the history has only one
  * @param value the argument or the result
- * @param timeNanos nanoseconds since the run began, or -1 when it is unknown; only plots use it
+ * @param timeNanos nanoseconds since the run began, or -1 when it is unknown
  * @param fields everything on the line
  */
 public record HistoryEvent(

@@ -60,7 +60,7 @@ record FaultBand(String fault, double beginSeconds, double endSeconds, String ta
                 + switch (fault.split("-")[0]) {
                     case "kill", "stop", "rolling" -> "kill";
                     case "pause" -> "pause";
-                    case "partition", "slow" -> "partition";
+                    case "partition", "slow", "vanish" -> "partition";
                     case "clock" -> "clock";
                     case "disk", "wipe", "flip" -> "disk";
                     default -> "other";

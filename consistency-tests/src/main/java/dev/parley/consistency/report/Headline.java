@@ -18,6 +18,7 @@ final class Headline {
             case "overtaken",
                     "former-leader",
                     "two-leaders",
+                    "two-holders",
                     "former-instance",
                     "two-instances",
                     "token-twice",
@@ -28,6 +29,9 @@ final class Headline {
                 "Two reads of the same state contradict each other";
             case "wrong-snapshot", "wrong-layers" -> "A read does not show the state at the revision that it names";
             case "damaged", "torn", "later" -> "A backup is damaged, or not the store at one revision";
+            case "stalled" -> "A connected majority of the nodes stopped accepting writes";
+            case "gave-up" -> "A client lost a lock, or stopped waiting for it, although the cluster was available";
+            case "stale-report", "outsider-counted" -> "A roll-out acted on a report that proved nothing";
             default ->
                 finding.kind().startsWith("G") || finding.kind().equals("lost-update")
                         ? "No serial order of the transactions explains what they read"

@@ -3,8 +3,10 @@ package dev.parley.consistency.run;
 import dev.parley.consistency.checker.Finding;
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.fault.Fault;
+import dev.parley.consistency.fault.Faults;
 import dev.parley.consistency.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +34,8 @@ final class FaultInjector {
     private final Set<String> pending = ConcurrentHashMap.newKeySet();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().daemon().name("faults").unstarted(this::inject);
+    private final List<Json> stallMillis = new ArrayList<>();
+    private Verdict availability = Verdict.valid();
 
     FaultInjector(TestContext context, Function<String, Optional<Fault>> known) {
         this.context = context;
@@ -76,6 +80,11 @@ final class FaultInjector {
         return new Verdict(missing.isEmpty() ? Validity.VALID : Validity.UNKNOWN, missing, facts);
     }
 
+    /** Returns whether connected majorities stayed available. Call it after {@link #stop}. */
+    Verdict availability() {
+        return availability.and(Verdict.valid(Map.of("waited_for_majority_ms", new Json.Array(stallMillis))));
+    }
+
     private void inject() {
         Random random = new Random(context.plan().seed());
         int length = Math.clamp(context.plan().time().toMillis() / 12, 200, 8_000);
@@ -104,11 +113,20 @@ final class FaultInjector {
     }
 
     private void inject(String name, Fault fault, Random random, int length) {
+        // Judging prolongs a fault until the failover is complete. Every third time, the fault may end during it.
+        boolean judged = effects.getOrDefault(name, 0) % 3 != 2
+                && availability.answer() == Validity.VALID
+                && !Faults.canChangeQuorum(context.plan().faults())
+                && context.areReady();
         boolean begun = attempt(name, () -> {
             context.recorder().note(name, Json.of("begins"), Map.of());
             note(name, "begin", Json.of(fault.begin(context.cluster(), random)));
         });
-        pause(length / 2 + random.nextInt(length));
+        long earliestEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(length / 2 + random.nextInt(length));
+        if (begun && judged) {
+            awaitMajority(name, fault);
+        }
+        pause(TimeUnit.NANOSECONDS.toMillis(earliestEnd - System.nanoTime()));
         attempt(name, () -> {
             String proof = begun ? fault.evidence(context.cluster()) : "";
             effects.merge(name, proof.isEmpty() ? 0 : 1, Integer::sum);
@@ -117,6 +135,21 @@ final class FaultInjector {
         attempt(name, () -> fault.end(context.cluster()));
         note(name, "end", Json.NULL);
         pending.remove(name);
+    }
+
+    private void awaitMajority(String name, Fault fault) {
+        List<NodeClient> majority = Availability.majority(context.cluster(), fault.victims()).stream()
+                .map(machine -> context.client(machine).by(context.plan().apis().getFirst()))
+                .toList();
+        if (majority.isEmpty()) {
+            return;
+        }
+        long begunNanos = System.nanoTime();
+        availability = Availability.STANDARD.await(majority, name);
+        note(name, "availability", Json.of(availability.answer().toString()));
+        if (availability.answer() == Validity.VALID) {
+            stallMillis.add(Json.of(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos)));
+        }
     }
 
     private void note(String name, String phase, Json value) {

@@ -23,7 +23,7 @@ public interface Steps {
             injector.start();
             context.clients().work(injector::isPending);
             injector.stop();
-            context.readEveryNode(injector.evidence());
+            context.readEveryNode(injector.evidence().and(injector.availability()));
         };
     }
 }

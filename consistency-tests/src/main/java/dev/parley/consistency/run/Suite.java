@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -33,14 +34,14 @@ import java.util.function.Function;
 public record Suite(
         Clusters clusters,
         Function<SuiteRun, Plan> plans,
-        Function<Plan, String> commands,
+        BiFunction<SuiteRun, Plan, String> commands,
         Path jar,
         SuiteFiles files) {
 
     /** Starts a cluster that the faults can happen to; the directory is for its data. */
     @FunctionalInterface
     public interface Clusters {
-        Cluster open(Path directory, List<String> faults);
+        Cluster open(Path directory, List<String> faults, boolean secure);
     }
 
     /** The cluster that runs of one group share, while there is one. */
@@ -100,10 +101,10 @@ public record Suite(
         try {
             if (shared.cluster.isEmpty()) {
                 Path nodes = files.directory().resolve("nodes-" + run.group() + "-" + chosen.indexOf(run));
-                shared.cluster = Optional.of(clusters.open(nodes, faults(run.group(), chosen)));
+                shared.cluster = Optional.of(clusters.open(nodes, faults(run.group(), chosen), run.isSecure()));
             }
             Plan plan = plans.apply(run);
-            RunOutcome outcome = new Runner(files.of(run), commands.apply(plan))
+            RunOutcome outcome = new Runner(files.of(run), commands.apply(run, plan))
                     .run(
                             shared.cluster.get(),
                             plan,

@@ -4,6 +4,7 @@ import dev.parley.consistency.client.Api;
 import dev.parley.consistency.workload.Workloads;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,8 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
     /** These runs have a cluster of their own, because the fault {@code shrink} would take votes away once the voters have changed. */
     private static final String VOTERS_GROUP = "voters";
 
+    private static final String SECURE_GROUP = "secure";
+
     public SuiteRun {
         faults = List.copyOf(faults);
         apis = List.copyOf(apis);
@@ -138,14 +141,28 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
         return group.equals(VOTERS_GROUP);
     }
 
+    /** Whether the run needs containers with TLS and access control. */
+    public boolean isSecure() {
+        return group.equals(SECURE_GROUP);
+    }
+
+    private static SuiteRun secure(String workload, String... faults) {
+        return new SuiteRun(SECURE_GROUP, workload, List.of(faults));
+    }
+
     /** Every workload once, each with one fault, some by the API of etcd, and one while the voters change. */
     public static List<SuiteRun> quick(Collection<String> workloads) {
         List<SuiteRun> runs = new ArrayList<>();
         for (String workload : workloads) {
             String other = QUICK_OTHERS.get(runs.size() % QUICK_OTHERS.size());
-            runs.add(new SuiteRun("quick", workload, List.of(QUICK.getOrDefault(workload, other))));
+            runs.add(
+                    workload.equals("real-clients")
+                            ? secure(workload, "vanish-zookeeper")
+                            : new SuiteRun("quick", workload, List.of(QUICK.getOrDefault(workload, other))));
         }
         runs.addAll(byEtcd("quick", workloads));
+        // Only consecutive runs share a cluster.
+        runs.sort(Comparator.comparing(SuiteRun::isSecure));
         runs.addAll(withVoterChanges(workloads, "set"));
         return runs;
     }
@@ -154,8 +171,8 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
     public static List<SuiteRun> quickWithoutNetwork(Collection<String> workloads) {
         return quick(workloads).stream()
                 .filter(run -> !run.changesVoters())
-                .map(run -> run.faults().getFirst().startsWith("partition")
-                        ? new SuiteRun(run.group(), run.workload(), List.of("pause"), run.apis())
+                .map(run -> run.isSecure() || run.faults().getFirst().startsWith("partition")
+                        ? new SuiteRun("quick", run.workload(), List.of("pause"), run.apis())
                         : run)
                 .toList();
     }
@@ -175,6 +192,7 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             }
             runs.addAll(byEtcd(group, workloads));
         });
+        workloads.forEach(workload -> runs.add(secure(workload, "vanish-zookeeper", "kill", "pause")));
         runs.addAll(withVoterChanges(workloads, "register", "set", "lock", "watch"));
         return runs;
     }
@@ -190,7 +208,8 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
 
     /** All faults of {@link #full}. */
     static List<String> faultsOfFull() {
-        return Stream.concat(GROUPS.values().stream().flatMap(List::stream), Stream.of("membership"))
+        return Stream.concat(
+                        GROUPS.values().stream().flatMap(List::stream), Stream.of("membership", "vanish-zookeeper"))
                 .toList();
     }
 }

@@ -9,6 +9,7 @@ import dev.parley.consistency.cluster.Linked;
 import dev.parley.consistency.cluster.LocalProcesses;
 import dev.parley.consistency.cluster.NodeBuild;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -22,15 +23,35 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
 
     /** Starts nodes with ZooKeeper embedded; the settings are environment variables of all nodes. */
     public Cluster nodes(int count, Map<String, String> settings) {
-        return containers ? containers(count, settings) : new LocalProcesses(build, count, directory, settings);
+        return containers
+                ? containers(count, settings)
+                : new LocalProcesses(build, count, directory, withDefaults(settings));
     }
 
     /** Starts nodes as containers, whose network can be disturbed. */
     public Cluster containers(int count, Map<String, String> settings) {
+        return containers(count, settings, false);
+    }
+
+    /** Starts containers that require TLS and enforce access control. */
+    public Cluster secureContainers(int count, Map<String, String> settings) {
+        return containers(count, settings, true);
+    }
+
+    private Cluster containers(int count, Map<String, String> settings, boolean secure) {
         if (!DockerEngine.answers()) {
             throw new ClusterException("no Docker engine answers");
         }
-        return new Docker(new Docker.Kind(build.image(), count, 0, settings, false, false, build.overlay()), directory);
+        return new Docker(
+                new Docker.Kind(build.image(), count, 0, withDefaults(settings), false, false, secure, build.overlay()),
+                directory);
+    }
+
+    /** Scenarios expect elections only where they cause them, so a leader that waits for a processor must not be replaced at once. */
+    private static Map<String, String> withDefaults(Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.putIfAbsent("PARLEY_ZOOKEEPER_EMBEDDED_ELECTION_TIMEOUT", "2s");
+        return all;
     }
 
     /** Starts ZooKeeper servers as local processes. The scenario adds and starts the nodes, each with a {@link Link} to ZooKeeper that it can disturb. */

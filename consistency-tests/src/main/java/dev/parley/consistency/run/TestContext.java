@@ -94,7 +94,7 @@ public final class TestContext implements AutoCloseable {
     }
 
     public NodeClient client(Machine machine) {
-        return nodes.computeIfAbsent(machine.name(), name -> new NodeClient(name, machine.url(), plan.timeout()));
+        return nodes.computeIfAbsent(machine.name(), name -> new NodeClient(machine, plan.timeout()));
     }
 
     public Machine anyMachine() {

@@ -98,7 +98,7 @@ final class ConfigWatchRound implements Round {
         long end = System.nanoTime() + SEEN_WITHIN.toNanos();
         boolean ended = false;
         int sessions = 0;
-        try (EventStream streams = new EventStream()) {
+        try (EventStream streams = new EventStream(node.credentials())) {
             while (!ended && System.nanoTime() - end < 0) {
                 Map<String, String> headers = Map.of("Accept", "text/event-stream", "Last-Event-ID", lastId);
                 EventStream.Session session = streams.read(url, headers, SESSION, message -> isEnd(message, round));

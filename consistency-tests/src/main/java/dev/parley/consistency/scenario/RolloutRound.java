@@ -87,7 +87,7 @@ record RolloutRound(int clients, Duration within) implements Round {
         List<Client> all = IntStream.range(0, clients).mapToObj(Client::new).toList();
         AtomicBoolean over = new AtomicBoolean();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        EventStream streams = new EventStream();
+        EventStream streams = new EventStream(machines.getFirst().credentials());
         try {
             all.forEach(client -> threads.execute(() -> client.watch(streams, machines, over)));
             Polling.await(() -> all.stream().noneMatch(client -> client.lastId.isEmpty()), PATIENCE);

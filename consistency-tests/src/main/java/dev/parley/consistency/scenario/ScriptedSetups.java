@@ -125,7 +125,7 @@ final class ScriptedSetups {
 
     private static void putLargeValues(Machine node, AtomicBoolean killed) {
         String value = "x".repeat(LARGE_VALUE_BYTES);
-        try (NodeClient client = new NodeClient(node.name(), node.url(), Duration.ofSeconds(10))) {
+        try (NodeClient client = new NodeClient(node, Duration.ofSeconds(10))) {
             while (!killed.get()) {
                 client.send("PUT", "/v1/kv/large", Map.of(), value);
             }
@@ -278,7 +278,7 @@ final class ScriptedSetups {
     private static CompletableFuture<Reply> awaitChange(Machine node, String etag) {
         return CompletableFuture.supplyAsync(
                 () -> {
-                    try (NodeClient client = new NodeClient(node.name(), node.url(), Duration.ofSeconds(100))) {
+                    try (NodeClient client = new NodeClient(node, Duration.ofSeconds(100))) {
                         return client.send(
                                 "GET", "/v1/kv/word", Map.of("If-None-Match", etag, "Prefer", "wait=90"), "");
                     }

@@ -11,6 +11,7 @@ import dev.parley.consistency.fault.BreakLink;
 import dev.parley.consistency.fault.Churn;
 import dev.parley.consistency.fault.DeposeLeader;
 import dev.parley.consistency.fault.Faults;
+import dev.parley.consistency.fault.VanishingLeader;
 import dev.parley.consistency.run.Scenario.Setup;
 import dev.parley.consistency.run.TestBed;
 import java.time.Duration;
@@ -42,6 +43,11 @@ final class Setups {
 
     static Setup smallMemtables(TestBed bed) {
         return Setup.undisturbed(bed.nodes(1, Churn.SETTINGS));
+    }
+
+    static Setup vanishingLeader(TestBed bed) {
+        return Setup.disturbed(
+                bed.secureContainers(3, Map.of()), "vanish-zookeeper", new VanishingLeader(Duration.ZERO));
     }
 
     /** A node misses some messages of its journal, and has later ones. */

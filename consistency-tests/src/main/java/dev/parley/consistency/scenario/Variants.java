@@ -19,6 +19,18 @@ public final class Variants {
 
     private static final List<Variant> ALL = List.of(
             quick(
+                    "blocking-close",
+                    "a follower cannot vote while a write to its silent leader is blocked",
+                    listed("vanishing-leader", "large-values", LONG, 3, 10, Setups::vanishingLeader)),
+            quick(
+                    "stale-report",
+                    "a stage passes on an early report of its canary",
+                    listed("failing-canaries", "rollout", SHORT, 12, 100, Setups::oneNode)),
+            quick(
+                    "counted-outsider",
+                    "a roll-out counts a client outside its stage",
+                    listed("outsiders", "rollout", SHORT, 12, 100, Setups::oneNode)),
+            quick(
                     "stale-reads",
                     "stale reads are served as linearizable",
                     relay("relay", SHORT, 6, 600, Setups::threeNodes)),

@@ -54,7 +54,7 @@ final class RestoredNode implements Restorer {
                 throw new ClusterException("the restored node was not ready within " + READY_WITHIN.toSeconds()
                         + " s; its log ends with: " + log.substring(Math.max(0, log.length() - LOG_CHARACTERS)));
             }
-            try (NodeClient client = new NodeClient("restored", node.url(), TIMEOUT)) {
+            try (NodeClient client = new NodeClient(node, TIMEOUT)) {
                 return Contents.read(client, "prefix=" + NodeClient.encode(prefix))
                         .orElseThrow(() -> new ClusterException("the restored node did not show what it has"));
             }

@@ -17,30 +17,39 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Rolls out values of a few paths to the clients of zone a, then to those of zone b, and then to everybody, while clients of both zones read,
  * watch and reject them through any node. Finds clients that see a value that no stage gave them, or not one that it did, watches with gaps and
- * repeats, and rejections that stop nothing.
+ * repeats, and rejections that stop nothing. Clients 4 to 7 each repeat one kind of {@link CanaryTrial} instead.
  */
 final class RolloutWorkload implements Workload {
     private static final int PATHS = 4;
+    private static final int FIRST_TRIAL_CLIENT = 4;
+    private static final List<CanaryTrial.Script> SCRIPTS = List.of(CanaryTrial.Script.values());
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
     private static final String STAGES =
             ",\"stages\":[{\"labels\":\"zone=a\",\"for\":\"1s\"},{\"labels\":\"zone=b\",\"for\":\"1s\"}]}";
 
     private final String prefix;
+    private final String applicationPrefix;
     private final AtomicLong values = new AtomicLong();
     /** Where the watch of each client goes on. */
     private final Map<Integer, Long> next = new ConcurrentHashMap<>();
 
     RolloutWorkload(String prefix) {
         this.prefix = prefix + "/rollout/";
+        this.applicationPrefix = prefix + "-trial-";
     }
 
     @Override
     public Call next(int client, Random random) {
+        int script = client - FIRST_TRIAL_CLIENT;
+        if (script >= 0 && script < SCRIPTS.size()) {
+            return CanaryTrial.call(SCRIPTS.get(script), applicationPrefix + values.incrementAndGet());
+        }
         String path = prefix + random.nextInt(PATHS);
         String zone = client % 2 == 0 ? "a" : "b";
         String named = "client=c" + client + ",zone=" + zone;
         return switch (random.nextInt(12)) {
-            case 0 -> set(path);
+            // The other paths are in a roll-out most of the time, and then refuse a change.
+            case 0 -> set(random.nextBoolean() ? path : prefix + "plain");
             case 1, 2 -> rollOut(path);
             case 3 -> new Call("reject", path, Json.of(zone), node -> reject(node, path, client, named));
             case 4, 5, 6, 7 -> new Call("watch", "", Json.of(zone), node -> watch(node, client, named));
@@ -95,12 +104,22 @@ final class RolloutWorkload implements Workload {
             return Completion.readFailed(read);
         }
         long tag = revision(read, "etag");
+        boolean unlisted = !isListedReader(node, "c" + client, "path=" + path + "&revision=" + tag + "&" + named);
         String body = "{\"client\":\"c" + client + "\",\"path\":"
                 + Json.of(path).text() + ",\"revision\":" + tag + ",\"status\":\"rejected\"}";
         Reply reported = node.send("POST", "/v1/config-acks", JSON, body);
         return Completion.ofWrite(reported, read.json())
                 .with("tag", Json.of(tag))
+                .with("unlisted", Json.of(unlisted))
                 .with("revision", Json.of(revision(reported, "parley-revision")));
+    }
+
+    /** Nodes record readers in the background. Until a roll-out lists a client, it cannot tell the client's report from an outsider's. */
+    private static boolean isListedReader(NodeClient node, String client, String trialsQuery) {
+        return node.send("GET", "/v1/config-trials?" + trialsQuery).member("rollouts").items().stream()
+                .flatMap(id ->
+                        node.send("GET", "/v1/config-rollouts/" + id.plainText()).member("reports").items().stream())
+                .anyMatch(report -> report.get("client").asText().equals(client));
     }
 
     /** Asks for the next change behind the last one that the client knows, through whatever node. */

@@ -4,6 +4,7 @@ import dev.parley.consistency.checker.Checker;
 import dev.parley.consistency.checker.Checkers;
 import dev.parley.consistency.client.EventStream;
 import dev.parley.consistency.client.NodeClient;
+import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ final class WatchWorkload implements Workload {
     /** The watchers that no client is using. A client that takes one connects it to the client's own node. */
     private final Queue<String> watchers = new ConcurrentLinkedQueue<>();
 
-    private final EventStream streams = new EventStream();
+    private final Map<ClusterCredentials, EventStream> streams = new ConcurrentHashMap<>();
 
     WatchWorkload(String prefix) {
         this.prefix = prefix + "/watched/";
@@ -112,7 +113,14 @@ final class WatchWorkload implements Workload {
     }
 
     private EventStream.Session session(NodeClient node, long from, boolean otherForm, Duration time, long until) {
-        return Store.of(node).watch(streams, prefix, from, otherForm, time, until);
+        return Store.of(node)
+                .watch(
+                        streams.computeIfAbsent(node.credentials(), EventStream::new),
+                        prefix,
+                        from,
+                        otherForm,
+                        time,
+                        until);
     }
 
     private static long revision(EventStream.Message message) {

@@ -91,10 +91,24 @@ public final class Workloads {
                 WatchWorkload::new);
         add("chat", "all nodes show every message once and in the same order", ChatWorkload::new);
         add("config", "changes need a majority, and all nodes show them whole and in one order", ConfigWorkload::new);
-        add("rollout", "clients see what the stages of roll-outs give them, and reject it", RolloutWorkload::new);
+        add(
+                "rollout",
+                "clients see what their stage gives them, and only healthy canaries pass it",
+                RolloutWorkload::new);
         ENTRIES.put(
                 "backup",
                 new Entry("a backup restores the content of one revision", Reach.PARLEY, BackupWorkload::restoring));
+        ENTRIES.put(
+                "real-clients",
+                new Entry(
+                        "the command line and the Java client hold locks and miss no change",
+                        Reach.PARLEY,
+                        RealClientsWorkload::new));
+        add(
+                "large-values",
+                "values of up to 512 KiB stay intact and are linearizable",
+                Reach.TOGETHER,
+                LargeValuesWorkload::new);
     }
 
     private Workloads() {}

@@ -4,6 +4,7 @@ import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.history.HistoryEvent.Type;
 import dev.parley.consistency.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,12 @@ import java.util.Map;
 /** Builds a history event by event. */
 final class HistoryBuilder {
     private final List<HistoryEvent> events = new ArrayList<>();
+    private long skippedNanos;
+
+    /** Lets time pass before the next event. */
+    void skip(Duration time) {
+        skippedNanos += time.toNanos();
+    }
 
     void add(int process, Type type, String f, String key, Json value) {
         add(process, type, f, key, value, Map.of());
@@ -30,7 +37,7 @@ final class HistoryBuilder {
                 f,
                 key,
                 value,
-                position,
+                position + skippedNanos,
                 new Json.Obj(fields)));
     }
 

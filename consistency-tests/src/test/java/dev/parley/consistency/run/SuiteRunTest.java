@@ -26,7 +26,7 @@ class SuiteRunTest {
     }
 
     @Test
-    void theQuickSuiteHasEveryWorkloadAndTheFullOneEveryWorkloadFiveTimes() {
+    void theQuickSuiteHasEveryWorkloadAndTheFullOneEveryWorkloadSixTimes() {
         assertEquals(
                 WORKLOADS.size(),
                 SuiteRun.quick(WORKLOADS).stream()
@@ -34,7 +34,7 @@ class SuiteRunTest {
                         .distinct()
                         .count());
         assertEquals(
-                5 * WORKLOADS.size(),
+                6 * WORKLOADS.size(),
                 SuiteRun.full(WORKLOADS).stream()
                         .filter(run -> run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters())
                         .count());
@@ -76,6 +76,17 @@ class SuiteRunTest {
             assertEquals(run.faults().size(), Set.copyOf(run.faults()).size(), run.toString());
             assertTrue(run.faults().size() <= 3, run.toString());
         });
+    }
+
+    @Test
+    void theQuickSuiteRunsRealClientsOnASecureCluster() {
+        assertEquals(
+                List.of("real-clients"),
+                SuiteRun.quick(WORKLOADS).stream()
+                        .filter(SuiteRun::isSecure)
+                        .map(SuiteRun::workload)
+                        .toList());
+        assertTrue(SuiteRun.quickWithoutNetwork(WORKLOADS).stream().noneMatch(SuiteRun::isSecure));
     }
 
     @Test

@@ -51,7 +51,7 @@ class SuiteTest {
                                 7,
                                 Duration.ofSeconds(5),
                                 OPERATIONS),
-                        plan -> "again",
+                        (run, plan) -> "again",
                         Path.of("none.jar"),
                         new SuiteFiles(directory))
                 .run(List.of(SET, REGISTER), chosen, atOnce, reported::add);
@@ -61,7 +61,7 @@ class SuiteTest {
 
     private List<SuiteRow> runOnStub(List<SuiteRun> chosen) throws InterruptedException {
         try (StubStore store = new StubStore(3, StubStore.Bug.NONE)) {
-            return run(chosen, (nodes, faults) -> {
+            return run(chosen, (nodes, faults, secure) -> {
                 opened.add(nodes.getFileName().toString());
                 return new Endpoints(store.urls());
             });
@@ -87,7 +87,7 @@ class SuiteTest {
 
     @Test
     void aRunWhoseClusterDidNotStartIsTriedAgain() throws Exception {
-        List<SuiteRow> failed = run(List.of(SET), (nodes, faults) -> {
+        List<SuiteRow> failed = run(List.of(SET), (nodes, faults, secure) -> {
             throw new ClusterException("no room");
         });
         assertEquals(Validity.UNKNOWN, failed.getFirst().answer());
@@ -99,7 +99,7 @@ class SuiteTest {
     void runsAtTheSameTimeHaveClustersOfTheirOwn() throws Exception {
         CountDownLatch both = new CountDownLatch(2);
         try (StubStore store = new StubStore(3, StubStore.Bug.NONE)) {
-            List<SuiteRow> rows = run(List.of(SET, REGISTER), 2, (nodes, faults) -> {
+            List<SuiteRow> rows = run(List.of(SET, REGISTER), 2, (nodes, faults, secure) -> {
                 both.countDown();
                 assertDoesNotThrow(() -> assertTrue(both.await(30, TimeUnit.SECONDS), "one waits for the other"));
                 return new Endpoints(store.urls());

@@ -48,7 +48,7 @@ class VariantsTest {
     }
 
     @Test
-    void ciRunsFive() {
-        assertEquals(5, Variants.all().stream().filter(Variant::quick).count());
+    void ciRunsEight() {
+        assertEquals(8, Variants.all().stream().filter(Variant::quick).count());
     }
 }
