@@ -171,7 +171,7 @@ final class RunLoopTest {
         assertEquals(List.of("30"), lines("g.serves"));
         assertTrue(lines("cache/staged@prod.json").getFirst().contains("\"db/pool\":20"));
 
-        server.post(rollout + ":finish", "{}");
+        server.post(rollout + ":finish", "");
 
         await(() -> lines("cache/staged@prod.json").getFirst(), cached -> cached.contains("\"db/pool\":30"));
     }
