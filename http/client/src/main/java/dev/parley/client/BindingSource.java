@@ -12,6 +12,16 @@ interface BindingSource extends AutoCloseable {
 
     ValueBinder binder();
 
+    /** The random name under which this binding takes part in roll-outs. */
+    String session();
+
+    /**
+     * Reads the state that clients outside all roll-outs get. Any thread may call this method, and it does not affect {@link #awaitChange}.
+     *
+     * @throws ParleyException if a node refuses the read, or none answers in time
+     */
+    BoundState readStable(Duration timeout);
+
     /**
      * Reads the current state, from which {@link #awaitChange} continues.
      *

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A part of the configuration as a record that follows its changes. Get one from {@link AppClient#bind} or {@link ParleyClient#bind}. */
@@ -28,11 +29,17 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private final BindingCache cache;
     private final Class<T> type;
     private final Consumer<? super T> apply;
+    private final BindingTrials trials;
 
     private volatile @Nullable Applied<T> applied;
     private volatile boolean closed;
+    private volatile Predicate<? super T> healthCheck = value -> true;
 
-    // The thread that opens the binding hands the remaining fields over to the thread that follows the changes.
+    /** Guards the remaining fields and the cache, and keeps the calls of {@link #apply} apart. */
+    private final Object updates = new Object();
+
+    /** The last accepted state that was part of no roll-out. */
+    private Optional<BoundState> lastStable = Optional.empty();
 
     /** The last state that came from the cluster, even if the program rejected it. Null after a start without the cluster. */
     private @Nullable BoundState seen;
@@ -58,6 +65,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         this.cache = new BindingCache(settings.cache(), subject);
         this.type = type;
         this.apply = apply;
+        this.trials = reports.trials(source.session(), new TrialSubject());
     }
 
     static <T> ConfigBinding<T> open(
@@ -68,7 +76,9 @@ public final class ConfigBinding<T> implements AutoCloseable {
             Consumer<? super T> apply) {
         var binding = new ConfigBinding<>(source, settings, reports, type, apply);
         try {
-            binding.start();
+            synchronized (binding.updates) {
+                binding.start();
+            }
         } catch (RuntimeException | Error failure) {
             binding.close();
             reports.flush(binding.account);
@@ -93,12 +103,35 @@ public final class ConfigBinding<T> implements AutoCloseable {
         return applied().state().revision();
     }
 
-    /** Ends the updates. The value stays. */
+    /**
+     * Sets a check that runs every two seconds while the binding has a value of an unfinished roll-out. A stage cannot end while the check
+     * fails or hangs, and three failures in a row {@linkplain #reject reject} the value.
+     *
+     * @param check gets the current value on a thread of the binding; it fails by returning false or by throwing
+     * @return this binding
+     */
+    public ConfigBinding<T> withHealthCheck(Predicate<? super T> check) {
+        healthCheck = Objects.requireNonNull(check);
+        return this;
+    }
+
+    /**
+     * Rejects the values of the unfinished roll-outs that this binding has accepted. The call waits a few seconds at most for the cluster to
+     * take the rejection. The program then gets the stable value back, on a thread of the binding.
+     *
+     * @return false if no roll-out is under way for this binding, in which case nothing happens
+     */
+    public boolean reject(String reason) {
+        return trials.reject(reports.reasons().of(new IllegalStateException(reason)));
+    }
+
+    /** Ends the updates, and tells unfinished roll-outs that this is an orderly stop. The value stays. */
     @Override
     public void close() {
         account.close();
         closed = true;
         source.close();
+        trials.close();
     }
 
     private Applied<T> applied() {
@@ -107,6 +140,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     private void start() {
         Optional<BoundState> cached = cache.load();
+        lastStable = cached;
         BoundState current;
         try {
             current = source.read(cached.isPresent() ? Collections.min(List.of(CACHE_AFTER, timeout)) : timeout);
@@ -115,6 +149,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
             if (!failure.isUnavailable() || !fallBackTo(cached, failure.getMessage())) {
                 throw failure;
             }
+            return;
+        }
+        Optional<String> earlierRejection = trials.begin(current.rollouts());
+        if (earlierRejection.isPresent() && restoreStable(current, earlierRejection.get())) {
+            settle(current, current.scopes().keySet());
             return;
         }
         try {
@@ -165,10 +204,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
                 Nodes.pause(RETRY_AFTER_MILLIS, false);
                 continue;
             }
+            trials.settle();
             try {
                 Optional<BoundState> next = connected ? source.awaitChange() : Optional.of(source.read(timeout));
                 connected = true;
-                next.filter(state -> !closed).ifPresent(this::offer);
+                next.ifPresent(this::offer);
             } catch (ParleyException failure) {
                 deleteCacheIfDenied(failure);
                 if (!closed && (connected || (failure.isDenied() && !denied))) {
@@ -185,12 +225,69 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private void offer(BoundState next) {
+        synchronized (updates) {
+            Optional<String> earlierRejection = trials.begin(next.rollouts());
+            if (closed) {
+                return;
+            }
+            if (earlierRejection.isEmpty()) {
+                update(next);
+            } else if (restoreStable(next, earlierRejection.get())) {
+                settle(next, next.scopes().keySet());
+            }
+        }
+    }
+
+    /**
+     * Gives the program the stable value in place of a state that contains a rejected roll-out.
+     *
+     * @return false if the stable value is unknown or the program refuses it
+     */
+    private boolean restoreStable(BoundState rejected, String reason) {
+        try {
+            BoundState stable = readStable();
+            if (applied == null || !applied().state().fragments().equals(stable.fragments())) {
+                LOG.log(Level.WARNING, "using the stable value of " + source.name() + ": " + reason);
+                applyState(stable);
+            } else {
+                applied = new Applied<>(applied().value(), stable);
+            }
+            if (rejectedScopes.isEmpty()) {
+                rejectedScopes.addAll(rejected.scopesChangedSince(stable));
+            }
+            rejectionReason = reason;
+            return true;
+        } catch (RuntimeException | Error failure) {
+            LOG.log(
+                    Level.WARNING,
+                    "cannot restore the stable value of " + source.name() + ": "
+                            + reports.reasons().of(failure));
+            return false;
+        }
+    }
+
+    private BoundState readStable() {
+        try {
+            return source.readStable(Collections.min(List.of(CACHE_AFTER, timeout)));
+        } catch (ParleyException failure) {
+            return lastStable.orElseThrow(() -> failure);
+        }
+    }
+
+    private void update(BoundState next) {
         BoundState previous = seen == null ? applied().state() : seen;
         Set<String> toReport = new HashSet<>(next.scopesChangedSince(previous));
         if (seen == null) {
             toReport.addAll(next.scopes().keySet());
         }
-        if (source.isUpdate(previous, next)) {
+        // A rejected value gets another chance when its roll-out ends, even if the next one brings it back at once.
+        boolean isRetry = !rejectedScopes.isEmpty() && !next.rollouts().containsAll(previous.rollouts());
+        if (isRetry
+                && !source.isUpdate(previous, next)
+                && next.fragments().equals(applied().state().fragments())) {
+            toReport.addAll(rejectedScopes);
+            rejectedScopes.clear();
+        } else if (isRetry || source.isUpdate(previous, next)) {
             try {
                 applyState(next);
                 toReport.addAll(rejectedScopes);
@@ -223,12 +320,20 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private void settle(BoundState state, Set<String> toReport) {
         // An unchanged value is cached with the newer versions of its layers, so that a later start blames only later
         // changes.
-        cache.store(
+        cacheIfStable(
                 state.fragments().equals(applied().state().fragments())
                         ? state
                         : applied().state());
         recordVerdicts(state, toReport);
         seen = state;
+    }
+
+    /** A value that is still being rolled out may yet fail, so a restart must not fall back to it. */
+    private void cacheIfStable(BoundState state) {
+        if (state.rollouts().isEmpty()) {
+            lastStable = Optional.of(state);
+            cache.store(state);
+        }
     }
 
     private void recordVerdicts(BoundState state, Set<String> scopes) {
@@ -242,7 +347,45 @@ public final class ConfigBinding<T> implements AutoCloseable {
     /** A program whose access was revoked must not get its old configuration back by starting during an outage. */
     private void deleteCacheIfDenied(ParleyException failure) {
         if (failure.isDenied()) {
-            cache.delete();
+            synchronized (updates) {
+                cache.delete();
+            }
+        }
+    }
+
+    private final class TrialSubject implements BindingTrials.Subject {
+        @Override
+        public Optional<String> checkHealth() {
+            try {
+                return healthCheck.test(get()) ? Optional.empty() : Optional.of("the health check failed");
+            } catch (RuntimeException | Error failure) {
+                return Optional.of(reports.reasons().of(failure));
+            }
+        }
+
+        @Override
+        public void rejected(long rollout, String reason) {
+            synchronized (updates) {
+                BoundState current = seen;
+                if (closed || current == null || !applied().state().rollouts().contains(rollout)) {
+                    return;
+                }
+                if (current.rollouts().contains(rollout) && restoreStable(current, reason)) {
+                    settle(current, rejectedScopes);
+                }
+            }
+            reports.flush(account);
+        }
+
+        /** A watch has no event for the end of a roll-out whose value the client has already. */
+        @Override
+        public void finished(long rollout) {
+            synchronized (updates) {
+                if (!closed && applied != null && applied().state().rollouts().contains(rollout)) {
+                    applied = new Applied<>(get(), applied().state().withoutRollout(rollout));
+                    cacheIfStable(applied().state());
+                }
+            }
         }
     }
 }

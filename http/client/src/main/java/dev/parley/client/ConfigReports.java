@@ -25,6 +25,10 @@ final class ConfigReports {
         return ledger.open(subject);
     }
 
+    BindingTrials trials(String session, BindingTrials.Subject subject) {
+        return new BindingTrials(nodes, session, subject);
+    }
+
     RejectionReasons reasons() {
         return reasons;
     }

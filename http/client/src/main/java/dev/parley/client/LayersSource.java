@@ -16,6 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,7 @@ final class LayersSource implements BindingSource {
     private final String name;
     private final String target;
     private final String path;
+    private final String session = UUID.randomUUID().toString();
 
     private String etag = "";
     private @Nullable Thread poller;
@@ -84,18 +88,36 @@ final class LayersSource implements BindingSource {
         }
     }
 
+    @Override
+    public String session() {
+        return session;
+    }
+
+    @Override
+    public BoundState readStable(Duration timeout) {
+        String anonymous = target + "&client=";
+        return state(
+                anonymous, nodes.send(ClientRequest.get(anonymous + "&as=layers"), Duration.ZERO, timeout), timeout);
+    }
+
     private ClientRequest layers() {
-        return ClientRequest.get(target + "&as=layers");
+        return ClientRequest.get(target + "&as=layers").with("Parley-Session", session);
     }
 
     private BoundState state(NodeReply reply, Duration timeout) {
+        BoundState state = state(target, reply, timeout);
+        etag = reply.headers().firstValue("ETag").orElse("");
+        return state;
+    }
+
+    private BoundState state(String from, NodeReply reply, Duration timeout) {
         JsonNode layers = reply.json();
         long revision = layers.path("revision").asLong();
         Map<String, String> versions = new HashMap<>();
         for (JsonNode layer : layers.path("layers")) {
             versions.put(layer.path("prefix").asText(), version(layer.path("entries")));
         }
-        ClientRequest merged = ClientRequest.get(target + "&as=tree&revision=" + revision);
+        ClientRequest merged = ClientRequest.get(from + "&as=tree&revision=" + revision);
         List<JsonNode> fragments = select(merged, timeout);
         Set<String> secrets = new HashSet<>();
         List<String> unopened = texts(fragments);
@@ -109,8 +131,16 @@ final class LayersSource implements BindingSource {
                 }
             }
         }
-        etag = reply.headers().firstValue("ETag").orElse("");
-        return new BoundState(revision, fragments, versions, secrets);
+        return new BoundState(revision, fragments, versions, secrets, rollouts(reply));
+    }
+
+    private static Set<Long> rollouts(NodeReply reply) {
+        return reply.headers().allValues("Parley-Rollouts").stream()
+                .flatMap(line -> Stream.of(line.split(",")))
+                .map(String::strip)
+                .filter(id -> id.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .collect(Collectors.toSet());
     }
 
     private List<JsonNode> select(ClientRequest request, Duration timeout) {

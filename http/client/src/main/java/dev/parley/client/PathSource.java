@@ -8,17 +8,20 @@ import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.RequestTimeouts;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /** Follows one path, or all paths below a prefix, with a watch. The revision of a state is the one that last changed its values. */
 final class PathSource implements BindingSource {
     private final Nodes nodes;
     private final String path;
+    private final String session = UUID.randomUUID().toString();
 
     private SortedMap<String, JsonNode> values = new TreeMap<>();
     private long revision;
@@ -43,8 +46,49 @@ final class PathSource implements BindingSource {
 
     @Override
     public BoundState read(Duration timeout) {
+        return state(rolloutsAt(openWatch(selector(), timeout), timeout));
+    }
+
+    @Override
+    public String session() {
+        return session;
+    }
+
+    @Override
+    public BoundState readStable(Duration timeout) {
+        try (var anonymous = new PathSource(nodes, path)) {
+            anonymous.openWatch(selector() + "&client=", timeout);
+            return anonymous.state(Set.of());
+        }
+    }
+
+    private String selector() {
+        return (isPrefix() ? "prefix=" : "path=") + ClientRequest.encode(path);
+    }
+
+    private Set<Long> rolloutsAt(long storeRevision, Duration timeout) {
+        Set<Long> rollouts = new HashSet<>();
+        try {
+            // The node that sent the event has this revision, so the answer needs no majority.
+            var request = ClientRequest.get(
+                    "/v1/config-trials?" + selector() + "&consistency=stale&revision=" + storeRevision);
+            nodes.send(request, Duration.ZERO, timeout)
+                    .json()
+                    .path("rollouts")
+                    .forEach(id -> rollouts.add(id.asLong()));
+        } catch (ParleyException failure) {
+            // Older nodes lack the route, and a proxy may not pass it on. The binding then reports only once.
+            if (failure.isUnavailable() || failure.type().equals("compacted")) {
+                throw failure;
+            }
+        }
+        return rollouts;
+    }
+
+    /** Reads the current values, and returns the store's revision at which they were read. */
+    private long openWatch(String query, Duration timeout) {
         feed.ifPresent(ChangeFeed::close);
-        String target = "/v1/config-watch?" + (isPrefix() ? "prefix=" : "path=") + ClientRequest.encode(path);
+        String target = "/v1/config-watch?" + query;
         ChangeFeed opened = new ChangeFeed(nodes.failover(), target);
         List<JsonNode> items = Nodes.call(() -> opened.openWithState(RequestTimeouts.within(timeout)));
         feed = Optional.of(opened);
@@ -61,7 +105,7 @@ final class PathSource implements BindingSource {
         // known.
         revision = current.equals(values) ? Math.max(revision, newest) : newest;
         values = current;
-        return state();
+        return opened.revision();
     }
 
     @Override
@@ -80,7 +124,7 @@ final class PathSource implements BindingSource {
                 values.put(event.path("path").asText(), event.path("value"));
             }
         }
-        return state();
+        return state(rolloutsAt(revision, nodes.settings().timeout()));
     }
 
     /** Every write counts, even one that repeats the value. */
@@ -89,9 +133,9 @@ final class PathSource implements BindingSource {
         return next.revision() > previous.revision() || !next.fragments().equals(previous.fragments());
     }
 
-    private BoundState state() {
+    private BoundState state(Set<Long> rollouts) {
         List<JsonNode> fragments = isPrefix() && !values.isEmpty() ? List.of(tree()) : List.copyOf(values.values());
-        return new BoundState(revision, fragments, Map.of(path, Long.toString(revision)), Set.of());
+        return new BoundState(revision, fragments, Map.of(path, Long.toString(revision)), Set.of(), rollouts);
     }
 
     private JsonNode tree() {

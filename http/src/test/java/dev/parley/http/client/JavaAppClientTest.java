@@ -39,11 +39,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Application bindings and the cache of the Java client against a real node. Each test has an application and a client name of its own. */
 class JavaAppClientTest {
@@ -326,5 +329,75 @@ class JavaAppClientTest {
                 .orElseThrow();
         pool.close();
         until(() -> !follower.isAlive());
+    }
+
+    private static ConfigBinding<Pool> bindCanary(String name, boolean byPath, Path cache) {
+        ParleyClient parley =
+                ParleyClient.of(settings(name).withLabel("zone", "a").withCache(cache));
+        return byPath
+                ? parley.bind(name + "/prod/db/", Pool.class)
+                : parley.app(name, "prod").bind("db/", Pool.class);
+    }
+
+    private static void awaitField(String rollout, String pointer, String value) {
+        until(() -> server.get(rollout).json().at(pointer).asText().equals(value));
+    }
+
+    private static boolean isCached(Path cache, int maxSize) throws IOException {
+        try (Stream<Path> files = Files.list(cache)) {
+            Path file = files.filter(path -> path.toString().endsWith(".json"))
+                    .findFirst()
+                    .orElseThrow();
+            return Files.readString(file).contains("\"max-size\":" + maxSize);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHealthCheckRejectsLaterAndOnlyAFinishedValueIsCached(boolean byPath, @TempDir Path cache) throws IOException {
+        String name = "late-" + byPath;
+        put(name + "/prod/db/max-size", "20");
+        var healthy = new AtomicBoolean(true);
+        try (var pool = bindCanary(name, byPath, cache).withHealthCheck(value -> healthy.get())) {
+            assertFalse(pool.reject("there is no roll-out"));
+            String first = rollOut(name + "/prod/db/max-size", "90");
+            awaitField(first, "/reports/0/status", "applied");
+            assertEquals(90, pool.get().maxSize());
+            assertTrue(isCached(cache, 20));
+            healthy.set(false);
+            awaitField(first, "/reason", name + " rejected it: the health check failed");
+            until(() -> pool.get().maxSize() == 20);
+
+            healthy.set(true);
+            String second = rollOut(name + "/prod/db/max-size", "90");
+            awaitField(second, "/reports/0/status", "applied");
+            server.post(second + ":finish", "");
+            until(() -> isCached(cache, 90));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRejectingInstanceKeepsTheStableValueAcrossARestartWhileTheRolloutGoesOn(
+            boolean byPath, @TempDir Path caches) {
+        String name = "alone-" + byPath;
+        put(name + "/prod/db/max-size", "20");
+        String rollout = server.post("/v1/config-rollouts", """
+                {"changes":[{"path":"%s/prod/db/max-size","value":90}],
+                 "stages":[{"labels":"zone=a","for":"1h"}],"stop_when":{"rejected":2}}""".formatted(name))
+                .header("Location")
+                .orElseThrow();
+        bindCanary(name, byPath, caches.resolve("1")).close();
+        awaitField(rollout, "/reports/0/status", "left");
+
+        try (var pool = bindCanary(name, byPath, caches.resolve("2"))) {
+            assertEquals(90, pool.get().maxSize());
+            assertTrue(pool.reject("timeouts"));
+            until(() -> pool.get().maxSize() == 20);
+        }
+        try (var pool = bindCanary(name, byPath, caches.resolve("3"))) {
+            assertEquals(20, pool.get().maxSize());
+            awaitField(rollout, "/reports/0/reason", "timeouts");
+        }
     }
 }

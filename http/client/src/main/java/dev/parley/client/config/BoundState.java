@@ -17,12 +17,25 @@ import java.util.TreeSet;
  * @param scopes the paths and prefixes that the binding reports on, each with a version that changes when its entries do. A prefix
  *     ends with a slash
  * @param secrets the opened secrets among the fragments
+ * @param rollouts the unfinished roll-outs whose values this state contains; empty if the state is stable
  */
-public record BoundState(long revision, List<JsonNode> fragments, Map<String, String> scopes, Set<String> secrets) {
+public record BoundState(
+        long revision, List<JsonNode> fragments, Map<String, String> scopes, Set<String> secrets, Set<Long> rollouts) {
+    public BoundState(long revision, List<JsonNode> fragments, Map<String, String> scopes, Set<String> secrets) {
+        this(revision, fragments, scopes, secrets, Set.of());
+    }
+
     public BoundState {
         fragments = List.copyOf(fragments);
         scopes = Map.copyOf(scopes);
         secrets = Set.copyOf(secrets);
+        rollouts = Set.copyOf(rollouts);
+    }
+
+    public BoundState withoutRollout(long finished) {
+        Set<Long> others = new TreeSet<>(rollouts);
+        others.remove(finished);
+        return new BoundState(revision, fragments, scopes, secrets, others);
     }
 
     /** Returns the scopes that were added, changed or emptied since an earlier state. */

@@ -49,6 +49,11 @@ public final class ChangeFeed implements AutoCloseable {
         return openNow("&initial", timeouts);
     }
 
+    /** The revision up to which the feed has delivered everything. */
+    public long revision() {
+        return delivered;
+    }
+
     /** Reads up to the first bookmark, which has the revision at which the stream begins. */
     private List<JsonNode> openNow(String parameter, RequestTimeouts timeouts) {
         long began = System.nanoTime();

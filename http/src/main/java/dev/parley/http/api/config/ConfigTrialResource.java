@@ -75,8 +75,10 @@ public final class ConfigTrialResource implements Resource {
 
     private Answer report(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Duration timeout = request.onlyTimeout();
-        Report report = JsonObject.read(request, request.body(JsonObject.BODY_BYTES_MAX), ConfigTrialResource::parse);
+        Params params = request.params(List.of("timeout"));
+        Duration timeout = params.timeout();
+        Optional<ConfigClient> sender = ConfigClients.client(request, params);
+        Report report = JsonObject.read(request, request.body(JsonObject.BODY_BYTES_MAX), body -> parse(body, sender));
         // The read is linearizable, or a node that is cut off would swallow the reports that the others wait for.
         ReadLevel level = new ReadLevel(false, 0, Optional.empty(), timeout);
         ReportTrial command;
@@ -95,14 +97,17 @@ public final class ConfigTrialResource implements Resource {
         }
     }
 
-    private static Report parse(JsonObject body) {
+    private static Report parse(JsonObject body, Optional<ConfigClient> sender) {
         body.only(FIELDS);
         Optional<Long> rollout = body.isText("rollout")
                 ? Numbers.parse(body.requiredText("rollout"))
                 : body.number("rollout", 0, Numbers.MAX);
         return new Report(
                 rollout.orElseThrow(() -> Problem.field("/rollout", "rollout must be the id of a roll-out.")),
-                ConfigClients.client(body.requiredText("client"), why -> Problem.field("/client", "client" + why)),
+                body.text("client")
+                        .map(text -> ConfigClients.client(text, why -> Problem.field("/client", "client" + why)))
+                        .or(() -> sender)
+                        .orElseThrow(() -> body.missing("client")),
                 SessionRead.requireSession(
                         body.requiredText("session"), why -> Problem.field("/session", "session" + why)),
                 status(body.requiredText("status")),

@@ -32,11 +32,13 @@ public record ConfigClients(RolloutReaders reader) {
                 .orElse(replica);
     }
 
-    /** An empty header names no client, because Spring cannot omit a header whose placeholder has no value. */
+    /** An empty value names no client, because Spring cannot omit a header whose placeholder has no value. */
     public static Optional<ConfigClient> client(Request request, Params params) {
         Optional<String> parameter = params.text(PARAMETER);
         if (parameter.isPresent()) {
-            return Optional.of(client(parameter.get(), why -> Problem.parameter(PARAMETER, PARAMETER + why)));
+            return parameter
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> client(text, why -> Problem.parameter(PARAMETER, PARAMETER + why)));
         }
         List<String> lines = request.headerLines(HEADER);
         return lines.stream().allMatch(String::isBlank)
