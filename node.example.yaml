@@ -179,6 +179,24 @@
   # A path, PARLEY_HOOKS_SECRET_FILE
   #secret-file:
 
+#prometheus:
+  # The Prometheus server that evaluates the health queries of roll-outs, such as http://prometheus:9090. Set it
+  # on every node.
+  # Text, PARLEY_PROMETHEUS_URL
+  #url:
+
+  # The user for basic authentication with Prometheus.
+  # Text, PARLEY_PROMETHEUS_USER
+  #user:
+
+  # A file whose first line is the password of prometheus.user, or a bearer token if no user is set.
+  # A path, PARLEY_PROMETHEUS_SECRET_FILE
+  #secret-file:
+
+  # The certificate authorities to trust for Prometheus. Without it: those that Java trusts.
+  # A path, PARLEY_PROMETHEUS_CA_FILE
+  #ca-file:
+
 #etcd:
   # A second port on which the node listens, for clients of etcd that insist on one, such as 2379. They can also
   # use http.port.

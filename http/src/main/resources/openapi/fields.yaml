@@ -285,6 +285,7 @@ schemas:
     node: The node that received the report
     at: When the report was received
   RolloutPlan:
+    healthy: A Prometheus query of up to 2,000 characters, whose samples must all be 1
     changes: The entries to set or delete
     stages: The stages, 1 to 20; each adds clients to those of the earlier ones
     stop_when: The thresholds at which the roll-out stops
@@ -304,11 +305,25 @@ schemas:
     silent: The number of clients that have read it without reporting
     left: The number of clients that have stopped in an orderly way
     vanished: The number of clients that have stopped reporting
+  RolloutHealth:
+    status: passing, failing or inconclusive
+    reason: Why the result does not pass
+  ConfigInstance:
+    client: The name of the instance
+    labels: Its labels, separated by commas
+    profiles: Its profiles, separated by commas
+    node: The node that saw it last
+    last_seen: When it last had a request open
+    state: current, behind, canary, rejected or gone
+    reason: Why it rejected its configuration
+  InstancePage:
+    items: The instances, ordered by name
+    unreachable: The nodes that did not respond, whose instances may be missing
   TrialList:
     rollouts: The ids of the roll-outs
   TrialReport:
     rollout: The id of the roll-out
-    client: The name and the labels of the client, as in its read
+    client: The name and the labels of the client, as in its read; by default, the header Parley-Client
     session: A random name for this run of the client, up to 64 characters
     status: trying, healthy, rejected or left
     reason: Why the client rejects the value, up to 1,000 characters
@@ -318,6 +333,8 @@ schemas:
     reason: Why the client rejected the value, or else empty
     interval_ms: How many milliseconds to wait before the next report
   Rollout:
+    healthy: The health query
+    health: The latest result of the health query
     id: The id of the roll-out
     state: running, paused, finished, stopped (by clients) or aborted (by an operator)
     reason: Why the roll-out is in this state

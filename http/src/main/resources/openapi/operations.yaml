@@ -149,10 +149,12 @@ configuration:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
     {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+  GET /v1/config-instances/<application>:
+    {id: listInstances, does: List the instances of an application, needs: "The request needs `read config` on the application's layer of each profile that it names, or else on all of its layers.", ask: "/v1/config-instances/orders?profiles=prod", query: [profiles, page, read], 200: InstancePage}
   GET /v1/config-trials:
     {id: listTrials, does: List the roll-outs whose values a client gets, needs: "The request needs `read config` on the path or the whole prefix.", ask: "/v1/config-trials?prefix=db/&client=web-1", query: [path, prefix, client, revision, read], headers: [Parley-Client], 200: TrialList}
   POST /v1/config-trials:
-    {id: reportTrial, does: Report how an instance is doing with the value of a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
+    {id: reportTrial, does: Report how an instance is doing with the value of a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], headers: [Parley-Client], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
   GET /v1/config-rollouts/<id>:
     {id: getRollout, does: Show a roll-out, ask: /v1/config-rollouts/1, query: [status, limit, read], 200: Rollout}
   GET /v1/config-rollouts:

@@ -182,14 +182,17 @@ schemas:
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
   ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
   Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
-  RolloutPlan: {changes: [ConfigChange], stages: [Stage], (stop_when): StopWhen, (comment): text, (unchanged): UnchangedSince}
+  RolloutPlan: {changes: [ConfigChange], stages: [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince}
   Stage: {(percent): integer, (labels): text, for: duration, (revision): integer, (at): time}
   StopWhen: {(rejected): NumberOrText, (silent): NumberOrText}
   RolloutClients: {read: integer, applied: integer, rejected: integer, silent: integer, left: integer, vanished: integer}
+  RolloutHealth: {status: text, (reason): text}
+  ConfigInstance: {client: text, labels: text, profiles: text, node: text, last_seen: time, state: text, (reason): text}
+  InstancePage: {items: [ConfigInstance], unreachable: [text], revision: integer, more: boolean, next: text or null}
   TrialList: {rollouts: [integer]}
-  TrialReport: {rollout: NumberOrText, client: text, session: text, status: text, (reason): text}
+  TrialReport: {rollout: NumberOrText, (client): text, session: text, status: text, (reason): text}
   TrialState: {state: text, rejected: boolean, reason: text, interval_ms: integer}
-  Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json]}
+  Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json]}
   ConfigValues: {"*": json}
   Application: {name: text, profiles: [text]}
   ApplicationList: {revision: integer, applications: [Application], (filtered): boolean}

@@ -46,10 +46,12 @@ export function releaseForm({ staged = false, silent: silentDefault = '0' } = {}
   const applied = h('select', [['none', 'Do not wait'], ['majority', 'A majority of the nodes'], ['all', 'All nodes']].map(([value, text]) => h('option', { value }, text)));
   const rejected = h('input', { value: '1' });
   const silent = h('input', { value: silentDefault });
+  const healthy = h('input.mono', { spellcheck: 'false', maxlength: 2000, placeholder: 'None' });
   const releaseOptions = h('div.pair', field('Wait until it is applied by', applied));
   const rolloutOptions = h('div.pair',
     field('Stop if this many clients reject it', rejected, 'A number, or a percentage such as 20%'),
-    field('Stop if this many clients stay silent', silent, 'A silent client has read the change, but has not reported by the end of a stage. Enter 0 to turn this check off.'));
+    field('Stop if this many clients stay silent', silent, 'A silent client has read the change, but has not reported by the end of a stage. Enter 0 to turn this check off.'),
+    field('Health query', healthy, 'A Prometheus query whose samples must all be 1, such as max(error_ratio) < bool 0.01'));
 
   function showOptions() {
     releaseOptions.hidden = staged || stages.value.trim() !== '';
@@ -57,7 +59,7 @@ export function releaseForm({ staged = false, silent: silentDefault = '0' } = {}
   }
 
   async function send(changes, { unchanged, headers } = {}) {
-    const rollout = releaseOptions.hidden && { stages: stages.value.trim().split(/\s+/).map(stageOf), stop_when: { rejected: rejected.value, silent: silent.value } };
+    const rollout = releaseOptions.hidden && { stages: stages.value.trim().split(/\s+/).map(stageOf), stop_when: { rejected: rejected.value, silent: silent.value }, healthy: healthy.value.trim() || undefined };
     const done = await write('POST', rollout ? '/v1/config-rollouts' : '/v1/config-releases', {
       body: bodyOf(changes, { comment: comment.value, unchanged, ...rollout }), params: rollout ? {} : { applied: applied.value }, headers: { ...HEADERS, ...headers },
     });

@@ -10,9 +10,10 @@ import { changeTable } from './plan.js';
 import { releaseForm, stageText } from './release.js';
 
 const KIND = { running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad' };
+const STATUS_KIND = { applied: 'good', rejected: 'bad', vanished: 'warn', passing: 'good', failing: 'bad', inconclusive: 'warn' };
 const EFFECT = {
   pause: 'The clients keep the value that they have, and no further stage begins.',
-  continue: 'The current stage continues for its remaining time.',
+  continue: 'The current stage continues for its remaining time, without the instances that have vanished or left. A health query must still pass.',
   finish: 'All clients get the new value at once.',
   abort: 'All clients get the previous value back at once.',
 };
@@ -62,7 +63,8 @@ export function rollouts({ place, actions, params, signal, go }) {
     refill(shown.progress, progress(rollout));
     refill(shown.clients, rollout.reports.length > 0 && table('Clients', [
       { name: 'Client', kind: 'mono', cell: (report) => report.client },
-      { name: 'Status', cell: (report) => badge(report.status, { applied: 'good', rejected: 'bad' }[report.status]) },
+      { name: 'Status', cell: (report) => badge(report.status, STATUS_KIND[report.status]) },
+      { name: 'Reason', cell: (report) => report.reason },
       { name: 'Reading since revision', kind: 'number', cell: (report) => report.since },
     ], rollout.reports));
   }
@@ -76,7 +78,8 @@ export function rollouts({ place, actions, params, signal, go }) {
         h('p.soft', 'Started ', h('time', { datetime: one.started_at }, moment(one.started_at)), one.author && [' by ', h('strong', one.author)], one.comment && `: ${one.comment}`),
         one.reason && h('p', { class: `notice ${KIND[one.state]}` }, one.reason),
         stageList(one),
-        h('p.soft', `Read by ${count(one.clients.read, 'client')}: ${number(one.clients.applied)} applied, ${number(one.clients.rejected)} rejected, ${number(one.clients.silent)} silent.`))];
+        one.healthy && h('p', 'Health query ', h('code', one.healthy), ' ', badge(one.health.status, STATUS_KIND[one.health.status]), one.health.reason && ` ${one.health.reason}`),
+        h('p.soft', clientsText(one.clients)))];
   }
 
   async function start() {
@@ -109,6 +112,11 @@ export function rollouts({ place, actions, params, signal, go }) {
   return (next) => { params = next; load(); };
 }
 
+function clientsText(clients) {
+  const statuses = ['applied', 'rejected', 'silent', ...['left', 'vanished'].filter((status) => clients[status] > 0)];
+  return `Read by ${count(clients.read, 'client')}: ${statuses.map((status) => `${number(clients[status])} ${status}`).join(', ')}.`;
+}
+
 function changesOf(json) {
   const changes = parseJson(json).get('changes');
   if (!changes) return h('p.content.soft', 'The values of this roll-out are no longer in the history.');
@@ -122,6 +130,7 @@ function stageList({ stages, stage: current, state, stage_left: left }) {
   const steps = stages.map((stage, index) => {
     if (index + 1 > current) return ['', stageText(stage), state === 'finished' ? 'skipped' : left ? 'waiting' : 'not reached'];
     if (index + 1 < current || state === 'finished') return ['good', stageText(stage), `began at ${clock(stage.at)}`];
+    if (state === 'running' && seconds(left) === 0) return [KIND[state], stageText(stage), 'waiting for confirmation'];
     return [KIND[state], stageText(stage), left ? `${state}, ${duration(seconds(left))} left` : state];
   });
   steps.push(state === 'finished' ? ['good', 'all clients', 'finished'] : ['', 'all clients', left ? 'waiting' : 'not reached']);

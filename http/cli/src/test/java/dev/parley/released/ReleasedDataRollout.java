@@ -28,6 +28,15 @@ final class ReleasedDataRollout {
         assertNotEquals(value, read(node, path, "web-2,zone=b"), "a client outside of the first stage");
     }
 
+    /** Reads and reports as today's clients do, and returns the status of the report. */
+    static int reportWithSession(ReleasedDataClient node, String path) {
+        String[] headers = {"Parley-Client", "web-1,zone=a", "Parley-Session", "s1"};
+        assertEquals(200, node.send("GET", "/v1/config?prefix=" + path, headers).status());
+        String report =
+                "{\"rollout\":" + node.get(ROLLOUTS).at("/items/0/id") + ",\"session\":\"s1\",\"status\":\"healthy\"}";
+        return node.sendJson("POST", "/v1/config-trials", report, headers).status();
+    }
+
     static void assertFinishes(ReleasedDataClient node, String path, String value) {
         assertUnderWay(node, path, value);
         for (JsonNode rollout : node.get(ROLLOUTS).path("items")) {

@@ -147,6 +147,10 @@ final class ReleasedDataUpgradeTest {
             replace(1, today, load);
             replace(2, today, load);
             say("mixed");
+            if (release.hasUsersAndRollouts()) {
+                assertEquals(409, ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT), "an upgraded node");
+                assertEquals(404, ReleasedDataRollout.reportWithSession(client(3), ROLLED_OUT), "a released node");
+            }
             replace(2, released, load);
             replace(2, today, load);
             replace(3, today, load);
@@ -158,6 +162,7 @@ final class ReleasedDataUpgradeTest {
             assertEquals(said, client.get(CHAT).findValuesAsText("text"), "the whole chat, in its order");
         }
         if (release.hasUsersAndRollouts()) {
+            ReleasedDataNode.await("trial", () -> ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT) == 200);
             ReleasedDataRollout.assertFinishes(client(2), ROLLED_OUT, "50");
             ReleasedDataPermissions.assertEnforceable(client(3));
         }

@@ -1,5 +1,6 @@
 package dev.parley.http.api;
 
+import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.cluster.NodeFacts;
@@ -19,6 +20,7 @@ import dev.parley.store.replica.Replica;
  * @param checkpoints the durable state as files
  * @param board which parts of the node work, and its events
  * @param processes the processes that run here
+ * @param healthQueries evaluates the health queries of roll-outs
  * @param environment clocks and ids
  */
 public record NodeServices(
@@ -29,4 +31,5 @@ public record NodeServices(
         Checkpoints checkpoints,
         StatusBoard board,
         ProcessService processes,
+        HealthQueries healthQueries,
         Environment environment) {}

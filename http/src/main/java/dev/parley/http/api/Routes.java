@@ -35,6 +35,7 @@ import dev.parley.http.api.config.ConfigAppListResource;
 import dev.parley.http.api.config.ConfigAppResource;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigHistoryResource;
+import dev.parley.http.api.config.ConfigInstanceResource;
 import dev.parley.http.api.config.ConfigListResource;
 import dev.parley.http.api.config.ConfigProposalResource;
 import dev.parley.http.api.config.ConfigReleaseResource;
@@ -44,6 +45,7 @@ import dev.parley.http.api.config.ConfigSchemaResource;
 import dev.parley.http.api.config.ConfigSealResource;
 import dev.parley.http.api.config.ConfigTrialResource;
 import dev.parley.http.api.config.DigestReads;
+import dev.parley.http.api.config.InstanceRegistry;
 import dev.parley.http.api.console.ConsoleResource;
 import dev.parley.http.api.gossip.ChannelResource;
 import dev.parley.http.api.gossip.ChatPage;
@@ -131,7 +133,8 @@ public final class Routes implements Protocol {
                 .toList();
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
         var digestReads = new DigestReads(longPoll, clients);
-        applicationReads = new ApplicationReads(digestReads, config.sealingKeys());
+        applicationReads =
+                new ApplicationReads(digestReads, config.sealingKeys(), new InstanceRegistry(config.node(), nanos));
         resources = List.of(
                 new KeyResource(longPoll),
                 new KeyListResource(new RangeDelete()),
@@ -190,9 +193,14 @@ public final class Routes implements Protocol {
                 new ConfigSealResource(config.sealingKeys(), node.environment().secrets()),
                 new ConfigHistoryResource(),
                 new ConfigProposalResource(),
-                new ConfigRolloutResource(configChanges),
+                new ConfigRolloutResource(configChanges, node.healthQueries()),
                 new ConfigAckResource(),
                 new ConfigTrialResource(),
+                new ConfigInstanceResource(
+                        applicationReads,
+                        peers,
+                        node.internal(),
+                        node.environment().epochMillis()),
                 new ConfigSchemaResource(configChecker, nanos),
                 new InternalResource(node.internal()),
                 new SnapshotResource(node.internal()),

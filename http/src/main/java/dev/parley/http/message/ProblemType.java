@@ -39,6 +39,7 @@ public enum ProblemType {
     SNAPSHOT_DAMAGED(422, "snapshot-damaged", "The snapshot is damaged"),
     SPECIFICATION_FAULTY(422, "specification-faulty", "The process specification is invalid"),
     REJECTED(422, "rejected", "The configuration change was rejected"),
+    HEALTH_QUERY_FAILED(422, "health-query-failed", "The health query of the roll-out does not pass"),
     HOST_NOT_ALLOWED(422, "host-not-allowed", "The node is not allowed to call this host"),
     QUORUM_TOO_LARGE(422, "quorum-too-large", "The quorum exceeds the number of members"),
     TOO_MANY_LOGINS(429, "too-many-logins", "Too many logins have failed"),

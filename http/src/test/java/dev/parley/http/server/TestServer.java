@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshConfig;
@@ -176,6 +177,7 @@ public final class TestServer implements AutoCloseable {
                         Checkpoints.NONE,
                         board(),
                         ProcessService.NONE,
+                        HealthQueries.UNCONFIGURED,
                         new Environment(
                                 System::nanoTime, System::currentTimeMillis, () -> "r", new SplittableRandom(7))));
         return new TestServer(Optional.of(node), http, Set.of());
@@ -244,6 +246,7 @@ public final class TestServer implements AutoCloseable {
                 Checkpoints.NONE,
                 board(),
                 ProcessService.NONE,
+                HealthQueries.UNCONFIGURED,
                 new Environment(nanos, () -> 0, () -> "r", new SplittableRandom(7)));
     }
 
@@ -341,6 +344,7 @@ public final class TestServer implements AutoCloseable {
                         checkpoints,
                         board,
                         processes,
+                        HealthQueries.UNCONFIGURED,
                         new Environment(
                                 System::nanoTime,
                                 System::currentTimeMillis,

@@ -91,7 +91,10 @@ public enum MemoryBudget {
     USED_TICKETS(2),
 
     /** The names of clients that have read a value of a roll-out from this node. */
-    ROLLOUT_READERS(4),
+    ROLLOUT_READERS(3),
+
+    /** The instances of applications that have read from this node and are not waiting in a long poll now. */
+    ABSENT_INSTANCES(1),
 
     /** An allowance, not a limit: the idle node, and small records such as events, lease timers and cached logins. */
     BASELINE(24);

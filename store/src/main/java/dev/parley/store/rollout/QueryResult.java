@@ -27,6 +27,14 @@ public record QueryResult(Kind kind, String detail) {
         Bounds.text("detail", detail);
     }
 
+    public static QueryResult failing(String detail) {
+        return new QueryResult(Kind.FAILING, detail);
+    }
+
+    public static QueryResult inconclusive(String detail) {
+        return new QueryResult(Kind.INCONCLUSIVE, detail);
+    }
+
     public void writeTo(BinaryWriter out) {
         out.u8(kind.ordinal()).text(detail);
     }

@@ -12,11 +12,8 @@ import java.util.Optional;
  * @param age when the evaluation that gave {@code latest} began
  */
 public record QueryVerdict(QueryResult latest, long age, int failuresInARow, Optional<Failure> lastFailure) {
-    public static final QueryVerdict NONE = new QueryVerdict(
-            new QueryResult(QueryResult.Kind.INCONCLUSIVE, "the query has not been evaluated yet"),
-            -1,
-            0,
-            Optional.empty());
+    public static final QueryVerdict NONE =
+            new QueryVerdict(QueryResult.inconclusive("the query has not been evaluated yet"), -1, 0, Optional.empty());
 
     public static final int FAILURES_TO_STOP = 3;
 

@@ -259,8 +259,9 @@ final class RolloutHandler {
             QueryVerdict verdict = Rollouts.verdict(run.map(), rollout.id()).after(command.result(), command.age());
             run.map().putCell(SystemKeys.rolloutVerdict(rollout.id()), verdict.encode());
             if (verdict.failuresInARow() >= QueryVerdict.FAILURES_TO_STOP) {
-                String reason = "the health query failed " + verdict.failuresInARow() + " times in a row: "
-                        + verdict.latest().detail();
+                String reason = "the health query "
+                        + rollout.plan().healthQuery().orElse("") + " failed " + verdict.failuresInARow()
+                        + " times in a row: " + verdict.latest().detail();
                 takeBack(run, rollout, State.STOPPED, reason);
             }
         });

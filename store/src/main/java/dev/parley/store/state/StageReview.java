@@ -218,7 +218,9 @@ final class StageReview {
         if (!isFresh && age < timing.reportDeadline(rollout.due())) {
             return Optional.of(Decision.WAIT);
         }
-        Optional<String> objection = isFresh ? verdict.objection(age) : Optional.of("the leader has not evaluated it");
+        Optional<String> objection = isFresh
+                ? verdict.objection(age)
+                : Optional.of("the leader did not evaluate it, and may lack the setting prometheus.url");
         return objection.flatMap(why -> object(
                 Action.PAUSE,
                 "the health query did not pass at the end of stage " + steps.size() + ": " + why

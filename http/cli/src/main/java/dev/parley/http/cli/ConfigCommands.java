@@ -10,6 +10,7 @@ import dev.parley.http.cli.config.ConfigExplainCommand;
 import dev.parley.http.cli.config.ConfigGetCommand;
 import dev.parley.http.cli.config.ConfigSealCommand;
 import dev.parley.http.cli.config.ConfigSetCommand;
+import dev.parley.http.cli.config.InstancesCommand;
 import dev.parley.http.cli.config.SchemaCommands;
 import dev.parley.http.cli.config.SeenBy;
 import dev.parley.http.cli.console.FreeText;
@@ -44,6 +45,7 @@ final class ConfigCommands {
                 .addSubcommand("history", new History(terminal))
                 .addSubcommand("diff", new ConfigDiffCommand(terminal))
                 .addSubcommand("rollback", new Rollback(terminal))
+                .addSubcommand("instances", new InstancesCommand(terminal))
                 .addSubcommand("acks", new ConfigAckCommands.List(terminal))
                 .addSubcommand("ack", new ConfigAckCommands.Report(terminal))
                 .addSubcommand("rollout", RolloutCommands.rollout(terminal))

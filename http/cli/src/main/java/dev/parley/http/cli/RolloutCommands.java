@@ -81,7 +81,12 @@ final class RolloutCommands {
                 + rollout.path("stage") + "/" + rollout.path("stages").size()
                 + (withTime && !left.isEmpty() ? ", " + left + " left" : "") + "  read " + clients.path("read")
                 + ", applied " + clients.path("applied") + ", rejected " + clients.path("rejected") + ", silent "
-                + clients.path("silent") + " " + paths + (reason.isEmpty() ? "" : "  (" + reason + ")");
+                + clients.path("silent") + countIfAny(clients, "left") + countIfAny(clients, "vanished") + " " + paths
+                + (reason.isEmpty() ? "" : "  (" + reason + ")");
+    }
+
+    private static String countIfAny(JsonNode clients, String status) {
+        return clients.path(status).asLong() == 0 ? "" : ", " + status + " " + clients.path(status);
     }
 
     @Command(name = "start", description = "Begins to roll out a JSON value of a path and prints the id.")
@@ -161,6 +166,17 @@ final class RolloutCommands {
         public void run() {
             var answer = get(URL + "/" + Endpoint.encodeName(id) + "?limit=1000");
             StringBuilder text = new StringBuilder(line(answer.json(), true));
+            if (answer.json().has("healthy")) {
+                text.append("\n  health query ")
+                        .append(answer.json().path("healthy").asText())
+                        .append("  ");
+                JsonNode health = answer.json().path("health");
+                text.append(health.path("status").asText())
+                        .append(
+                                health.has("reason")
+                                        ? ": " + health.path("reason").asText()
+                                        : "");
+            }
             for (JsonNode report : answer.json().path("reports")) {
                 text.append("\n  ").append(report.path("client").asText()).append("  ");
                 text.append(report.path("status").asText());

@@ -1,5 +1,6 @@
 package dev.parley.http.node;
 
+import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.LivenessReconciler;
@@ -20,6 +21,7 @@ import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.message.RequestIds;
 import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.PrometheusSettings;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
@@ -27,6 +29,8 @@ import dev.parley.http.node.directory.StoreFiles;
 import dev.parley.http.node.ensemble.VoterAutopilot;
 import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.process.ProcessParts;
+import dev.parley.http.node.prometheus.HealthQueryLoop;
+import dev.parley.http.node.prometheus.PrometheusClient;
 import dev.parley.http.node.runtime.CertificateWatch;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -188,6 +192,7 @@ final class NodeAssembly {
                 storeFiles,
                 board,
                 processes,
+                config.prometheus().map(this::startHealthQueries).orElse(HealthQueries.UNCONFIGURED),
                 clocks());
 
         // Both take their time, and neither needs the other to begin.
@@ -218,6 +223,13 @@ final class NodeAssembly {
             agreed.abandon();
             throw failure;
         }
+    }
+
+    private HealthQueries startHealthQueries(PrometheusSettings settings) {
+        var prometheus = runtime.own(new PrometheusClient(settings));
+        var loop = new HealthQueryLoop(runtime.replica(), prometheus, environment.nanos());
+        runtime.loops().part("health-queries").execute(() -> loop.run(runtime.stop()));
+        return prometheus;
     }
 
     private static List<ServerRecord> servers(VoterService voters) {

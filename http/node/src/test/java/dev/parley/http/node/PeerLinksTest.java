@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.config.HealthQueries;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.Mesh;
@@ -104,6 +105,7 @@ class PeerLinksTest {
                             Checkpoints.NONE,
                             board(),
                             dev.parley.http.api.process.ProcessService.NONE,
+                            HealthQueries.UNCONFIGURED,
                             new dev.parley.http.api.resource.Environment(
                                     System::nanoTime,
                                     System::currentTimeMillis,

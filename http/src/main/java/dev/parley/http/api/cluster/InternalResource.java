@@ -28,7 +28,7 @@ public final class InternalResource implements Resource {
                 .toList();
     }
 
-    static void requireSecret(Request request, InternalAnswers answers) {
+    public static void requireSecret(Request request, InternalAnswers answers) {
         if (!answers.admits(request.header(InternalAnswers.SECRET_HEADER))) {
             throw Problem.of(
                     ProblemType.WRONG_SECRET,

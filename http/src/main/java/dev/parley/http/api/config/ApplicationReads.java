@@ -6,6 +6,7 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.config.DigestReads.Content;
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -26,6 +27,7 @@ import dev.parley.store.rollout.PathTrail;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -46,11 +48,13 @@ public final class ApplicationReads {
 
     private final DigestReads reads;
     private final SealingKeys keys;
+    private final InstanceRegistry instances;
     private final MergeCache merges = new MergeCache();
 
-    public ApplicationReads(DigestReads reads, SealingKeys keys) {
+    public ApplicationReads(DigestReads reads, SealingKeys keys, InstanceRegistry instances) {
         this.reads = reads;
         this.keys = keys;
+        this.instances = instances;
     }
 
     /** @param applications weakest first, without the shared one */
@@ -69,14 +73,30 @@ public final class ApplicationReads {
                 .distinct()
                 .map(application -> range(application + "/"))
                 .toList();
-        CompletableFuture<Supplier<Answer>> result = reads.start(
-                request,
-                params,
-                ranges,
-                (read, reserveHeap) -> content(request.caller(), read, reserveHeap, query, response));
-        return query.opensSecrets()
-                ? result.thenApply(answer -> () -> answer.get().header("Cache-Control", "no-store"))
-                : result;
+        Optional<InstanceRegistry.Visit> visit =
+                ConfigClients.client(request, params).map(client -> instances.visit(query, client));
+        CompletableFuture<Supplier<Answer>> result = reads.start(request, params, ranges, (read, reserveHeap) -> {
+            Content content = content(request.caller(), read, reserveHeap, query, response);
+            visit.ifPresent(InstanceRegistry.Visit::admit);
+            return content;
+        });
+        // A long poll is evaluated before the result completes, and any other read when the response is asked for.
+        Runnable endVisit = () -> visit.ifPresent(InstanceRegistry.Visit::end);
+        return result.whenComplete((answer, failure) -> endVisit.run()).thenApply(answer -> () -> {
+            try {
+                return query.opensSecrets() ? answer.get().header("Cache-Control", "no-store") : answer.get();
+            } finally {
+                endVisit.run();
+            }
+        });
+    }
+
+    InstanceRegistry instances() {
+        return instances;
+    }
+
+    MergeCache merges() {
+        return merges;
     }
 
     private Content content(

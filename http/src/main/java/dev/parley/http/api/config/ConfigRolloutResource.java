@@ -1,5 +1,7 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.HealthQueries;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
@@ -18,6 +20,7 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -27,6 +30,7 @@ import dev.parley.store.command.RolloutCommand.Wish;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
@@ -42,9 +46,11 @@ public final class ConfigRolloutResource implements Resource {
     private static final int CLIENTS_DEFAULT = 100;
 
     private final ConfigChanges agreements;
+    private final HealthQueries healthQueries;
 
-    public ConfigRolloutResource(ConfigChanges agreements) {
+    public ConfigRolloutResource(ConfigChanges agreements, HealthQueries healthQueries) {
         this.agreements = agreements;
+        this.healthQueries = healthQueries;
     }
 
     @Override
@@ -87,10 +93,11 @@ public final class ConfigRolloutResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
-            body.only(List.of("changes", "stages", "stop_when", "comment", "unchanged"));
+            body.only(List.of("changes", "stages", "stop_when", "healthy", "comment", "unchanged"));
             return new Begin(ReleaseBody.read(request, body), RolloutBody.plan(body));
         });
         var change = begin.release().proposal(request, params, Optional.of(begin.plan()));
+        begin.plan().healthQuery().ifPresent(query -> requirePassing(request, companions, change, query));
         if (params.flag(ConfigChanges.DRY_RUN)) {
             return agreements.dryRun(request, change);
         }
@@ -101,6 +108,25 @@ public final class ConfigRolloutResource implements Resource {
                     .revision(read.revision())
                     .header("Location", "/v1/config-rollouts/" + id);
             return agreed.replayed() ? answer.header(Outcomes.REPLAY, "true") : answer;
+        }
+    }
+
+    /** A query reveals metrics, so it needs the permission to write even in a dry run. */
+    private void requirePassing(ApiRequest request, WriteHeaders headers, ConfigProposer.Request change, String query) {
+        change.changes()
+                .forEach(wanted -> request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, wanted.path())));
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
+            if (headers.isAnswered(request.caller(), read.view())) {
+                return; // a repeated request gets its first response, whatever the metrics say now
+            }
+        }
+        request.heap().require(HealthQueries.RESPONSE_BYTES_MAX);
+        QueryResult result = healthQueries.evaluate(query);
+        if (result.kind() != QueryResult.Kind.PASSING) {
+            throw Problem.of(
+                    ProblemType.HEALTH_QUERY_FAILED,
+                    "/healthy",
+                    "The roll-out was not started, because its health query does not pass: " + result.detail() + ".");
         }
     }
 

@@ -18,6 +18,8 @@ final class RolloutBody {
     /** One client that cannot run a value is reason enough to look at it. */
     private static final Threshold REJECTED_DEFAULT = new Threshold(1, false);
 
+    private static final int QUERY_CHARS_MAX = 2_000;
+
     private RolloutBody() {}
 
     static RolloutPlan plan(JsonObject body) {
@@ -31,7 +33,16 @@ final class RolloutBody {
         return new RolloutPlan(
                 stages.stream().map(RolloutBody::stage).toList(),
                 stop.flatMap(object -> threshold(object, "rejected")).orElse(REJECTED_DEFAULT),
-                stop.flatMap(object -> threshold(object, "silent")).orElse(Threshold.NONE));
+                stop.flatMap(object -> threshold(object, "silent")).orElse(Threshold.NONE),
+                body.text("healthy").map(RolloutBody::healthQuery));
+    }
+
+    private static String healthQuery(String query) {
+        if (query.isBlank() || query.length() > QUERY_CHARS_MAX) {
+            throw Problem.field(
+                    "/healthy", "healthy must be a Prometheus query of 1 to " + QUERY_CHARS_MAX + " characters.");
+        }
+        return query;
     }
 
     private static Stage stage(JsonObject object) {

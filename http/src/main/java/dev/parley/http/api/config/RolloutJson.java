@@ -11,6 +11,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
+import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.RolloutPlan.Stage;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
 import dev.parley.store.view.ClusterClock;
@@ -65,6 +66,10 @@ final class RolloutJson {
         threshold(json.name("rejected"), rollout.plan().rejected());
         threshold(json.name("silent"), rollout.plan().silent());
         json.end();
+        rollout.plan()
+                .healthQuery()
+                .ifPresent(query ->
+                        health(json, query, Rollouts.verdict(view, rollout.id()).latest()));
         Tally tally = Rollouts.tally(view, rollout.id());
         json.name("clients").object().name("read").number(tally.readers());
         json.name("applied").number(tally.applied());
@@ -82,6 +87,15 @@ final class RolloutJson {
         json.name("started_at").text(Times.format(rollout.begun().getFirst().atMillis()));
         json.name("changed_at").text(Times.format(rollout.changedMillis()));
         json.name("revision").number(rollout.revision());
+    }
+
+    private static void health(JsonWriter json, String query, QueryResult latest) {
+        json.name("healthy").text(query);
+        json.name("health").object().name("status").text(latest.kind().name().toLowerCase(Locale.ROOT));
+        if (!latest.detail().isEmpty()) {
+            json.name("reason").text(latest.detail());
+        }
+        json.end();
     }
 
     /** In whole seconds, upwards. */

@@ -2,6 +2,7 @@ package dev.parley.http.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.console.FreeText;
 import dev.parley.http.cli.console.OneLine;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,14 @@ public final class RolloutOptions {
             description = "The same for clients that read it and report nothing; 0: never. Default: ${DEFAULT-VALUE}.")
     private String silent;
 
+    @Option(
+            names = "--healthy",
+            converter = FreeText.class,
+            paramLabel = "<query>",
+            description = "A Prometheus query whose samples must all be 1. Three 0s in a row stop the roll-out, and"
+                    + " any other result pauses it at the end of a stage.")
+    private Optional<String> healthy = Optional.empty();
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
@@ -50,12 +59,16 @@ public final class RolloutOptions {
             if (given.hasMatchedOption("--rejected") || given.hasMatchedOption("--silent")) {
                 throw new ParameterException(command.commandLine(), "--rejected and --silent need --stage");
             }
+            if (healthy.isPresent()) {
+                throw new ParameterException(command.commandLine(), "--healthy needs --stage");
+            }
             return Optional.empty();
         }
         ObjectNode fields = Endpoint.JSON.createObjectNode();
         ArrayNode all = fields.putArray("stages");
         stages.forEach(stage -> all.add(stage(stage)));
         fields.putObject("stop_when").put("rejected", rejected).put("silent", silent);
+        healthy.ifPresent(query -> fields.put("healthy", query));
         return Optional.of(fields);
     }
 

@@ -210,6 +210,23 @@ public enum Setting {
             "",
             "A file whose first line is the key with which the bodies of hooks and callbacks are signed. Without it"
                     + " they are not signed."),
+    PROMETHEUS_URL(
+            "prometheus.url",
+            SettingType.TEXT,
+            "",
+            "The Prometheus server that evaluates the health queries of roll-outs, such as http://prometheus:9090."
+                    + " Set it on every node."),
+    PROMETHEUS_USER("prometheus.user", SettingType.TEXT, "", "The user for basic authentication with Prometheus."),
+    PROMETHEUS_SECRET_FILE(
+            "prometheus.secret-file",
+            SettingType.PATH,
+            "",
+            "A file whose first line is the password of prometheus.user, or a bearer token if no user is set."),
+    PROMETHEUS_CA_FILE(
+            "prometheus.ca-file",
+            SettingType.PATH,
+            "",
+            "The certificate authorities to trust for Prometheus. Without it: those that Java trusts."),
     ETCD_PORT(
             "etcd.port",
             SettingType.PORT,

@@ -1,0 +1,78 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.Listing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config instances}. */
+@Command(
+        name = "instances",
+        description = "Prints the instances of an application, a line each: current, behind, canary, rejected or gone.")
+public final class InstancesCommand extends AskingCommand {
+    @Option(
+            names = {"--profile", "--profiles"},
+            converter = OneLine.class,
+            split = ",",
+            paramLabel = "<profile>",
+            description = "Only the instances that have all of these profiles.")
+    List<String> profiles = new ArrayList<>();
+
+    @Parameters(paramLabel = "<application>")
+    String application = "";
+
+    public InstancesCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        String target = "/v1/config-instances/" + Endpoint.encodeName(application) + "?limit=1000"
+                + (profiles.isEmpty() ? "" : "&profiles=" + Endpoint.encode(String.join(",", profiles)));
+        Listing listing =
+                Listing.table(InstancesCommand::line, "client", "labels", "profiles", "last_seen", "state", "reason");
+        Set<String> unreachable = new TreeSet<>();
+        JsonNode page = get(target).json();
+        if (page.path("items").isEmpty()) {
+            terminal.err()
+                    .println("no node has seen such an instance of " + application
+                            + "; check the application's name and the profile");
+        }
+        while (true) {
+            print(page.path("items"), listing);
+            page.path("unreachable").forEach(node -> unreachable.add(node.asText()));
+            if (!page.path("more").asBoolean()) {
+                break;
+            }
+            page = get(target + "&after=" + Endpoint.encode(page.path("next").asText()))
+                    .json();
+        }
+        if (!unreachable.isEmpty()) {
+            terminal.err()
+                    .println("the list may be incomplete, because these nodes did not respond: "
+                            + String.join(", ", unreachable));
+        }
+    }
+
+    private static String line(JsonNode instance) {
+        String labels = instance.path("labels").asText();
+        String reason = instance.path("reason").asText();
+        return String.join(
+                        "  ",
+                        instance.path("client").asText(),
+                        labels.isEmpty() ? "-" : labels,
+                        instance.path("profiles").asText(),
+                        instance.path("last_seen").asText(),
+                        instance.path("state").asText() + (reason.isEmpty() ? "" : ": " + reason))
+                .replaceAll("\\p{Cc}+", " ");
+    }
+}

@@ -1,0 +1,194 @@
+package dev.parley.http.api.config;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.OnDemandClient;
+import dev.parley.coordination.tls.PeerHttp;
+import dev.parley.http.WholeAnswer;
+import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.InternalResource;
+import dev.parley.http.api.config.InstanceRegistry.Selection;
+import dev.parley.http.api.config.InstanceRegistry.Sighting;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ResourceNames;
+import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.view.Members;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** {@code /v1/config-instances/<application>}: asks every node which instances it has seen, and lists them with their states. */
+public final class ConfigInstanceResource implements Resource {
+    private static final String INTERNAL_PATH = "/internal/v1/config-instances/";
+    private static final List<String> PARAMETERS = Stream.concat(
+                    Stream.of("profiles", "limit", "after"), ReadLevel.NEWEST.stream())
+            .toList();
+    private static final long LIMIT_DEFAULT = 100;
+    private static final long LIMIT_MAX = 1_000;
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private final ApplicationReads applications;
+    private final PeerHttp peers;
+    private final OnDemandClient client;
+    private final InternalAnswers internal;
+    private final LongSupplier epochMillis;
+
+    public ConfigInstanceResource(
+            ApplicationReads applications, PeerHttp peers, InternalAnswers internal, LongSupplier epochMillis) {
+        this.applications = applications;
+        this.peers = peers;
+        this.client = new OnDemandClient(PEER_TIMEOUT, peers);
+        this.internal = internal;
+        this.epochMillis = epochMillis;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.replicated(
+                                "/v1/config-instances/<application>",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.DATA)
+                        .get(this::list),
+                Route.local(INTERNAL_PATH + "<application>", RouteRights.NODES, AuditClass.NONE)
+                        .undescribed()
+                        .get(this::listOwn));
+    }
+
+    private static Selection selection(Context ctx, Params params) {
+        return new Selection(
+                ResourceNames.ofPath(ctx.pathParam("application")),
+                params.text("profiles")
+                        .map(list -> NameLists.profiles(list, why -> Problem.parameter("profiles", why)))
+                        .orElse(List.of()),
+                params.text("after").orElse(""),
+                params.number("limit", 1, LIMIT_MAX).orElse(LIMIT_DEFAULT).intValue());
+    }
+
+    private Answer listOwn(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        InternalResource.requireSecret(request, internal);
+        JsonNode sightings =
+                JSON.valueToTree(applications.instances().sightings(selection(ctx, request.params(PARAMETERS))));
+        return Answer.of(200).body(Answer.JSON, sightings.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(PARAMETERS);
+        Selection selection = selection(ctx, params);
+        requirePermission(request.caller(), selection);
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            List<Sighting> sightings = new ArrayList<>();
+            JsonWriter json =
+                    new JsonWriter(4 << 10).object().name("unreachable").array();
+            askOthers(Members.all(read.view()), selection).forEach((node, response) -> response.join()
+                    .ifPresentOrElse(sightings::addAll, () -> json.text(node)));
+            sightings.addAll(applications.instances().sightings(selection));
+            List<Sighting> page = selection.page(sightings.stream());
+
+            var states = new InstanceStates(request, read, applications.merges(), selection.application());
+            json.endArray().name("items").array();
+            page.stream().limit(selection.limit()).forEach(sighting -> write(json, sighting, states.of(sighting)));
+            boolean more = page.size() > selection.limit();
+            json.endArray()
+                    .name("revision")
+                    .number(read.revision())
+                    .name("more")
+                    .bool(more)
+                    .name("next");
+            if (more) {
+                json.text(page.get(selection.limit() - 1).key());
+            } else {
+                json.nothing();
+            }
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+
+    private static void requirePermission(Caller caller, Selection selection) {
+        Stream<String> prefixes = selection.profiles().isEmpty()
+                ? Stream.of(selection.application() + "/")
+                : selection.profiles().stream().map(profile -> LayerNames.prefix(selection.application(), profile));
+        prefixes.forEach(
+                prefix -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)))));
+    }
+
+    private Map<String, CompletableFuture<Optional<List<Sighting>>>> askOthers(
+            List<Members.Member> members, Selection selection) {
+        Map<String, CompletableFuture<Optional<List<Sighting>>>> responses = new TreeMap<>();
+        members.stream()
+                .filter(member -> !member.node().equals(applications.instances().node()))
+                .forEach(member -> responses.put(
+                        member.node(),
+                        CompletableFuture.supplyAsync(() -> ask(member, selection), Thread::startVirtualThread)));
+        return responses;
+    }
+
+    /** Empty if the member does not respond, or is too old to know the request. */
+    private Optional<List<Sighting>> ask(Members.Member member, Selection selection) {
+        String url = peers.url(member.url()) + INTERNAL_PATH + selection.application() + "?limit=" + selection.limit()
+                + "&after=" + URLEncoder.encode(selection.after(), StandardCharsets.UTF_8)
+                + (selection.profiles().isEmpty() ? "" : "&profiles=" + String.join(",", selection.profiles()));
+        try {
+            var request = HttpRequest.newBuilder(URI.create(url))
+                    .header(InternalAnswers.SECRET_HEADER, internal.secret())
+                    .build();
+            var response =
+                    WholeAnswer.within(PEER_TIMEOUT, client.get(), request, HttpResponse.BodyHandlers.ofByteArray());
+            return response.statusCode() == 200
+                    ? Optional.of(List.of(JSON.readValue(response.body(), Sighting[].class)))
+                    : Optional.empty();
+        } catch (IOException | IllegalArgumentException unreachable) {
+            return Optional.empty();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private void write(JsonWriter json, Sighting sighting, InstanceStates.Status status) {
+        json.object().name("client").text(sighting.name());
+        json.name("labels").text(String.join(",", sighting.labels()));
+        json.name("profiles").text(String.join(",", sighting.profiles()));
+        json.name("node").text(sighting.node());
+        json.name("last_seen").text(Times.format(epochMillis.getAsLong() - sighting.absentMillis()));
+        json.name("state").text(status.state().name().toLowerCase(Locale.ROOT));
+        status.rejection().ifPresent(reason -> json.name("reason").text(reason));
+        json.end();
+    }
+}

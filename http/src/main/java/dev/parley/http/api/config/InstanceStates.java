@@ -1,0 +1,167 @@
+package dev.parley.http.api.config;
+
+import dev.parley.http.api.config.InstanceRegistry.Sighting;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.rollout.ClientMap;
+import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.ConfigAck;
+import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.Rollouts.Said;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Works out the states of an application's instances from their reports, at one revision. One request uses an object of this class. */
+final class InstanceStates {
+    /** Long enough for an instance to renew its poll, or to move to another node. */
+    private static final long GONE_AFTER_MILLIS = 10_000;
+
+    enum State {
+        CURRENT,
+        BEHIND,
+        CANARY,
+        REJECTED,
+        GONE
+    }
+
+    /** @param rejection why the instance rejects its configuration, or did so before it went away */
+    record Status(State state, Optional<String> rejection) {}
+
+    /**
+     * What all instances have in common about a layer.
+     *
+     * @param rolledOut the paths whose versions depend on the client
+     * @param lastWrite the newest revision among the other paths
+     */
+    private record Layer(Bytes prefix, Set<PathTrail.Passage> rollouts, Set<Key> rolledOut, long lastWrite) {}
+
+    private final ApiRequest request;
+    private final OpenRead read;
+    private final MergeCache merges;
+    private final String application;
+    private final Map<String, Layer> layersByPrefix = new HashMap<>();
+
+    InstanceStates(ApiRequest request, OpenRead read, MergeCache merges, String application) {
+        this.request = request;
+        this.read = read;
+        this.merges = merges;
+        this.application = application;
+    }
+
+    Status of(Sighting sighting) {
+        var client = new ConfigClient(sighting.name(), sighting.labels());
+        var seen = new ClientMap(read.view(), client, ClientMap.Reader.NOBODY);
+        List<Layer> layers = readableLayers(sighting.profiles());
+        Map<Bytes, ConfigAck> acks = acksOf(client, layers);
+        Optional<Long> newestAck =
+                acks.values().stream().map(ConfigAck::revision).max(Long::compare);
+        List<String> rejections = new ArrayList<>();
+        boolean isBehind = false;
+        boolean isCanary = false;
+        for (Layer layer : layers) {
+            // An instance reports on every layer that has changed, so its newest report also vouches for the others.
+            isBehind |= newestAck
+                    .filter(revision -> hasChanged(seen, layer, revision))
+                    .isPresent();
+            ConfigAck ack = acks.get(layer.prefix());
+            if (ack != null && !ack.applied() && !hasChanged(seen, layer, ack.revision())) {
+                rejections.add(ack.reason());
+            }
+            for (PathTrail.Passage rollout : layer.rollouts()) {
+                isCanary |= rollout.since(client).isPresent();
+                Rollouts.reader(read.view(), rollout.rollout(), client.name())
+                        .filter(reader -> reader.said() == Said.REJECTED)
+                        .ifPresent(reader -> rejections.add(reader.reason()));
+            }
+        }
+        Optional<String> rejection = rejections.stream().findFirst();
+        if (sighting.absentMillis() >= GONE_AFTER_MILLIS) {
+            return new Status(State.GONE, rejection);
+        }
+        if (rejection.isPresent()) {
+            return new Status(State.REJECTED, rejection);
+        }
+        return new Status(isBehind ? State.BEHIND : isCanary ? State.CANARY : State.CURRENT, rejection);
+    }
+
+    /** A reason can quote values, so layers that the caller may not read are left out. */
+    private List<Layer> readableLayers(List<String> profiles) {
+        return LayerNames.prefixes(List.of(application), profiles).stream()
+                .filter(prefix -> request.caller()
+                        .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)))))
+                .map(prefix -> layersByPrefix.computeIfAbsent(prefix, absent -> readLayer(Bytes.utf8(prefix))))
+                .toList();
+    }
+
+    private Layer readLayer(Bytes prefix) {
+        KeyRange range = KeyRange.prefix(prefix);
+        Set<Key> rolledOut = new HashSet<>();
+        read.scan(Keyspace.CONFIG_TRAIL, range, false, (path, trail) -> rolledOut.add(path));
+        long[] lastWrite = {0};
+        read.scan(Keyspace.CONFIG, range, false, (path, entry) -> {
+            if (!rolledOut.contains(path)) {
+                lastWrite[0] = Math.max(lastWrite[0], entry.modRevision());
+            }
+            return true;
+        });
+        return new Layer(prefix, Rollouts.passages(read.view(), range, read.revision()), rolledOut, lastWrite[0]);
+    }
+
+    private Map<Bytes, ConfigAck> acksOf(ConfigClient client, List<Layer> layers) {
+        Map<Bytes, ConfigAck> acks = new HashMap<>();
+        read.scan(Keyspace.CONFIG_ACK, ConfigAck.keysOf(client.name()), false, (key, live) -> {
+            ConfigAck ack = ConfigAck.of(live);
+            layers.stream()
+                    .map(Layer::prefix)
+                    .filter(prefix -> ack.scope().range().overlaps(KeyRange.prefix(prefix)))
+                    .forEach(prefix ->
+                            acks.merge(prefix, ack, (one, other) -> one.revision() > other.revision() ? one : other));
+            return true;
+        });
+        return acks;
+    }
+
+    /** Compares contents while the history has them, because writing the same value again changes nothing for an instance. */
+    private boolean hasChanged(ClientMap seen, Layer layer, long since) {
+        long compacted = ClusterState.compactionRevision(read.view());
+        if (!digest(seen, layer, Math.max(since, compacted)).equals(digest(seen, layer, read.revision()))) {
+            return true;
+        }
+        return since < compacted
+                && (layer.lastWrite() > since
+                        || layer.rolledOut().stream()
+                                .flatMap(path -> seen.at(Keyspace.CONFIG, path, read.revision()).stream())
+                                .anyMatch(version -> version.modRevision() > since));
+    }
+
+    private String digest(ClientMap seen, Layer layer, long revision) {
+        long[] reserved = {0};
+        try {
+            return merges.merge(read.at(revision, seen), List.of(layer.prefix()), bytes -> {
+                        request.heap().require(bytes);
+                        reserved[0] += bytes;
+                    })
+                    .digest();
+        } catch (UnrepresentableConfig unreadable) {
+            return ""; // no instance can have read this version of the layer
+        } finally {
+            request.heap().release(reserved[0]);
+        }
+    }
+}

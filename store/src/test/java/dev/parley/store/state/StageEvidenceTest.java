@@ -1,0 +1,336 @@
+package dev.parley.store.state;
+
+import static dev.parley.store.rollout.TrialStatus.HEALTHY;
+import static dev.parley.store.rollout.TrialStatus.LEFT;
+import static dev.parley.store.rollout.TrialStatus.REJECTED;
+import static dev.parley.store.rollout.TrialStatus.TRYING;
+import static dev.parley.store.state.ConfigProposalFixtures.put;
+import static dev.parley.store.state.ConfigProposalFixtures.release;
+import static dev.parley.store.view.Rollout.State.FINISHED;
+import static dev.parley.store.view.Rollout.State.PAUSED;
+import static dev.parley.store.view.Rollout.State.RUNNING;
+import static dev.parley.store.view.Rollout.State.STOPPED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.ConfigScope;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.Audience;
+import dev.parley.store.rollout.QueryResult;
+import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.rollout.RolloutPlan.Threshold;
+import dev.parley.store.rollout.TrialStatus;
+import dev.parley.store.view.ClusterClock;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What lets a stage of one minute pass, pause or stop. Sessions are written as {@code client/session}. */
+final class StageEvidenceTest {
+    private static final QueryResult ZERO = QueryResult.failing("{zone=a} was 0");
+
+    private final StateScript script = new StateScript();
+    private final long epoch = script.leadUpgraded();
+
+    /** What the live sessions report every second. */
+    private final Map<String, TrialStatus> live = new TreeMap<>();
+
+    private long id;
+    private int recorded;
+
+    private void begin() {
+        begin(EntryCodec.FORMAT_LEVEL, 1, Optional.empty());
+    }
+
+    private void begin(int level, int rejections, Optional<String> query) {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, level));
+        tickAfter(1);
+        var stage = new RolloutPlan.Stage(new Audience(100, List.of("zone=a")), Duration.ofMinutes(1));
+        var plan = new RolloutPlan(List.of(stage), new Threshold(rejections, false), new Threshold(1, false), query);
+        id = assertInstanceOf(
+                        Outcome.Proposed.class,
+                        script.run(new RolloutCommand.ProposeRollout(release(put("a", "1")), plan)))
+                .proposal();
+    }
+
+    private void beginWithCanary() {
+        begin();
+        live.put("web-1/a", HEALTHY);
+    }
+
+    private void beginWithQuery() {
+        begin(EntryCodec.FORMAT_LEVEL, 1, Optional.of("up"));
+        live.put("web-1/a", HEALTHY);
+    }
+
+    private void tickAfter(int seconds) {
+        script.clockMillis += seconds * 1_000L;
+        script.run(new LeaderCommand.Tick(epoch, script.clockMillis));
+    }
+
+    private Rollout.State after(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            live.forEach(this::report);
+            tickAfter(1);
+        }
+        return rollout().state();
+    }
+
+    private RolloutCommand.ReportTrial command(String session, TrialStatus status) {
+        String[] names = session.split("/", -1);
+        return new RolloutCommand.ReportTrial(
+                id, since(), names[0], names[1], status, "too slow", ClusterClock.ageMillis(script.map));
+    }
+
+    /** Filters as a node does. */
+    private void report(String session, TrialStatus status) {
+        var command = command(session, status);
+        if (Rollouts.isWorthRecording(script.map, rollout(), command)) {
+            script.run(command);
+            recorded++;
+        }
+    }
+
+    private void ack(String client, boolean applied) {
+        script.run(new ConfigCommand.ReportConfig(client, ConfigScope.path(Key.of("a")), since(), applied, ""));
+    }
+
+    private void query(QueryResult result) {
+        script.run(new LeaderCommand.RecordQueryResult(epoch, id, result, ClusterClock.ageMillis(script.map)));
+    }
+
+    private void restart() {
+        live.remove("web-1/a");
+        live.put("web-1/b", HEALTHY);
+    }
+
+    private void resume() {
+        script.run(new RolloutCommand.SteerRollout(id, RolloutCommand.Wish.CONTINUE, ""));
+    }
+
+    private Rollout rollout() {
+        return Rollouts.find(script.map, id).orElseThrow();
+    }
+
+    private long since() {
+        return rollout().begun().getFirst().revision();
+    }
+
+    private void assertReason(String part) {
+        assertTrue(rollout().reason().contains(part), rollout().reason());
+    }
+
+    @Test
+    void aHealthyCanaryPassesTheStageWithTwoWrites() {
+        beginWithCanary();
+        assertEquals(RUNNING, after(60));
+        assertEquals(FINISHED, after(1));
+        assertEquals(2, recorded);
+    }
+
+    @Test
+    void aCanaryThatHangsInTheLastSecondPausesTheStageUntilSomebodyContinues() {
+        beginWithCanary();
+        after(59);
+        live.clear();
+        ack("web-1", true);
+        assertEquals(PAUSED, after(20));
+        assertReason("web-1 stopped reporting in stage 1");
+        assertEquals(new Rollouts.Tally(1, 0, 0, 0, 1), Rollouts.tally(script.map, id));
+        resume();
+        assertEquals(FINISHED, after(1));
+    }
+
+    @Test
+    void aReportThatWasDelayedOnItsWayToTheLogIsNotFresh() {
+        begin();
+        var early = command("web-1/a", HEALTHY);
+        report("web-1/a", TRYING);
+        after(61);
+        script.run(early);
+        assertEquals(PAUSED, after(20));
+    }
+
+    @Test
+    void aSessionThatGotTheValueAndNeverReportedPausesTheStage() {
+        beginWithCanary();
+        script.run(new RolloutCommand.NoteSessions(id, since(), List.of("web-2"), List.of("a")));
+        assertEquals(PAUSED, after(80));
+        assertReason("web-2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19, PAUSED", "20, FINISHED"})
+    void oneVanishedInstanceIsToleratedAmongTwenty(int instances, Rollout.State expected) {
+        begin();
+        IntStream.range(0, instances).forEach(i -> live.put("web-" + i + "/a", HEALTHY));
+        after(5);
+        live.remove("web-1/a");
+        assertEquals(expected, after(80));
+    }
+
+    @Test
+    void aRestartAfterAnUnannouncedEndRejectsEvenAtTheEndOfTheStage() {
+        beginWithCanary();
+        after(59);
+        restart();
+        assertEquals(STOPPED, after(10));
+        assertReason("web-1 rejected it: it ended unexpectedly");
+    }
+
+    @Test
+    void aCrashLoopCannotEvictItsOwnEvidence() {
+        begin();
+        for (int second = 0; second < 10; second++) {
+            for (int start = 0; start < Limits.TRIAL_SESSIONS_MAX; start++) {
+                report("web-1/" + second + "-" + start, TRYING);
+            }
+            after(1);
+        }
+        assertEquals(STOPPED, rollout().state());
+    }
+
+    @Test
+    void aDeploymentStopsNothingEvenIfAnOlderReportArrivesLate() {
+        beginWithCanary();
+        after(20);
+        report("web-1/a", LEFT);
+        report("web-1/a", HEALTHY);
+        restart();
+        assertEquals(FINISHED, after(41));
+    }
+
+    @Test
+    void twoLiveProcessesWithOneNameAreNoCrash() {
+        beginWithCanary();
+        after(20);
+        live.put("web-1/b", HEALTHY);
+        assertEquals(FINISHED, after(41));
+    }
+
+    @Test
+    void aStageThatEverybodyHasLeftPauses() {
+        beginWithCanary();
+        after(20);
+        live.put("web-1/a", LEFT);
+        assertEquals(PAUSED, after(41));
+        assertReason("no instance is left in stage 1");
+    }
+
+    @Test
+    void anInstanceWithoutAVerdictHoldsTheStageForTenMinutes() {
+        beginWithCanary();
+        live.put("web-2/a", TRYING);
+        assertEquals(RUNNING, after(660));
+        assertEquals(PAUSED, after(20));
+    }
+
+    @Test
+    void aRestartDoesNotEraseARejection() {
+        begin(EntryCodec.FORMAT_LEVEL, 2, Optional.empty());
+        report("web-1/a", REJECTED);
+        script.run(command("web-1/b", HEALTHY));
+        ack("web-1", true);
+        assertEquals(RUNNING, after(1));
+        report("web-2/a", REJECTED);
+        assertEquals(STOPPED, rollout().state());
+    }
+
+    @Test
+    void clientsGetTimeToReportAfterAnOutage() {
+        begin();
+        report("web-1/a", HEALTHY);
+        script.run(new RolloutCommand.NoteReaders(id, since(), List.of("once")));
+        after(59);
+        tickAfter(300);
+        assertEquals(RUNNING, after(10));
+        live.put("web-1/a", HEALTHY);
+        assertEquals(RUNNING, after(2));
+        ack("once", true);
+        assertEquals(FINISHED, after(1));
+    }
+
+    @Test
+    void aRestartDuringAnOutageRepeatsTheStage() {
+        beginWithCanary();
+        after(55);
+        tickAfter(300);
+        restart();
+        assertEquals(RUNNING, after(60));
+        assertEquals(FINISHED, after(10));
+    }
+
+    @Test
+    void anEarlierOutageDoesNotExcuseACrash() {
+        beginWithCanary();
+        after(5);
+        tickAfter(300);
+        after(5);
+        restart();
+        assertEquals(STOPPED, after(10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, STOPPED", "9, RUNNING"})
+    void anOutsiderCountsOnlyInOlderEntries(int level, Rollout.State expected) {
+        begin(level, 1, Optional.empty());
+        ack("outsider", false);
+        assertEquals(expected, rollout().state());
+    }
+
+    @Test
+    void threeSeparateZerosInARowStop() {
+        beginWithQuery();
+        for (QueryResult result : List.of(ZERO, QueryResult.PASSING, ZERO, ZERO)) {
+            query(result);
+            query(result);
+            assertEquals(RUNNING, after(10));
+        }
+        query(ZERO);
+        assertEquals(STOPPED, rollout().state());
+        assertReason("{zone=a} was 0");
+    }
+
+    @Test
+    void anOldPassingResultDoesNotEndTheStage() {
+        beginWithQuery();
+        query(QueryResult.PASSING);
+        assertEquals(PAUSED, after(80));
+        assertReason("did not evaluate");
+    }
+
+    @Test
+    void aRecentZeroAndAMissingResultPauseUntilTheQueryPasses() {
+        beginWithQuery();
+        after(50);
+        query(ZERO);
+        after(10);
+        query(QueryResult.PASSING);
+        assertEquals(PAUSED, after(30));
+        assertReason("was 0 within the last 30 s");
+
+        resume();
+        query(QueryResult.inconclusive("no sample"));
+        assertEquals(PAUSED, after(1));
+        assertReason("no sample");
+
+        resume();
+        query(QueryResult.PASSING);
+        assertEquals(FINISHED, after(1));
+    }
+}
