@@ -25,6 +25,10 @@ final class AttemptHistory {
     void add(URI node, Attempt attempt) {
         inDoubt |= request.changes() && attempt.isInDoubt();
         if (attempt instanceof Attempt.Answered answered) {
+            // In etcd's API, 503 also stands for a write that has timed out and may still be applied.
+            inDoubt |= request.changes()
+                    && request.target().startsWith("/v3/")
+                    && answered.response().status() == 503;
             byte[] body = answered.response().body();
             rejection = new Rejection(answered.response().status(), body, transport.parse(body));
             rejectedBy = node;

@@ -3,6 +3,7 @@ package dev.parley.client.failover;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,9 +55,13 @@ public final class LockWaiter {
 
     /** Like {@link #acquire}, and then renews the lease, because the grant may have been made long before its response arrived. */
     public Grant hold(Duration wait) {
+        return withdrawingOnFailure(() -> awaitRenewedGrant(wait));
+    }
+
+    private Grant awaitRenewedGrant(Duration wait) {
         long began = System.nanoTime();
         while (true) {
-            JsonNode grant = acquire(remaining(wait, began));
+            JsonNode grant = awaitGrant(remaining(wait, began));
             String fence = fencePrefix + grant.path("token").asText();
             var lease = new LeaseRenewer(failover, grant.path("lease").asText(), ttl, fence);
             place = lease;
@@ -75,6 +80,20 @@ public final class LockWaiter {
      * @throws RequestFailure with {@code lock-held} if others held the lock for the whole wait
      */
     public JsonNode acquire(Duration wait) {
+        return withdrawingOnFailure(() -> awaitGrant(wait));
+    }
+
+    /** An abandoned place would be granted the lock, and block the other waiters until its lease expires. */
+    private <T> T withdrawingOnFailure(Supplier<T> waiting) {
+        try {
+            return waiting.get();
+        } catch (RuntimeException failure) {
+            withdraw();
+            throw failure;
+        }
+    }
+
+    private JsonNode awaitGrant(Duration wait) {
         long began = System.nanoTime();
         int failures = 0;
         while (true) {
@@ -153,7 +172,13 @@ public final class LockWaiter {
         }
         boolean mayContinue = lostPlace || (hasQueued && failure.isTemporary());
         if (withdrawn || left.isZero() || !mayContinue) {
-            withdraw();
+            if (place != null && !ownsLease() && failure.isTemporary()) {
+                throw new RequestFailure(
+                        failure.reason(),
+                        failure.getMessage() + "; the place in the queue may remain until its lease ends",
+                        true,
+                        null);
+            }
             throw failure;
         }
     }

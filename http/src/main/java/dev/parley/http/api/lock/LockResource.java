@@ -88,13 +88,13 @@ public final class LockResource implements Resource {
         LockBody body = JsonObject.read(request, content, object -> LockBody.of(name, object));
         LockCommand.Acquire command = body.command();
         Optional<Duration> round = Preferences.respondAsyncAfter(request);
+        if (round.isPresent()) {
+            requireClient(request);
+        }
         Result result = request.replica().submit(companions.submission(command, request, content), timeout);
         long attempts = 1;
         while (result instanceof Result.Decided(Outcome.Replayed(long at, Outcome.LockQueued first), long now)) {
-            if (request.isClientGone()) {
-                // A node that was paused must not take the place from the request that has replaced this one.
-                throw new Request.ClientGone(new EOFException("the client hung up before its request was served"));
-            }
+            requireClient(request);
             long lease = first.waiter().claim().lease();
             Result taken = request.replica().submit(companions.following(command.under(lease)), timeout);
             if (!isOver(command, taken)) {
@@ -103,6 +103,13 @@ public final class LockResource implements Resource {
             result = request.replica().submit(companions.part(command, request, content, attempts++), timeout);
         }
         return answer(request, body, round, result, timeout);
+    }
+
+    /** A node that was paused must not take the place from the request that has replaced this one. */
+    private static void requireClient(ApiRequest request) {
+        if (request.isClientGone()) {
+            throw new Request.ClientGone(new EOFException("the client hung up before its request was served"));
+        }
     }
 
     private Answer answer(

@@ -250,7 +250,7 @@ public final class Endpoint implements SharedJson {
     /** The failure for an error response, in the words of its problem document. */
     public static CommandFailure refused(NodeRequest.Refusal refusal) {
         int status = refusal.status();
-        int exitCode = status >= 502 && status <= 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
+        int exitCode = status == 503 || status == 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
         JsonNode body = status == 401 && refusal.body().length == 0 ? unauthenticated() : readJson(refusal.body());
         if (!(body instanceof ObjectNode problem)) {
             return new CommandFailure(exitCode, "HTTP " + status);

@@ -18,12 +18,14 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A program or command that {@code run} or {@code lock} has started. Its {@link ProcessTree} does not outlive this JVM. */
 final class ChildProcess implements AutoCloseable {
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration STOP_POLL = Duration.ofMillis(20);
 
     /** Limits from this value up are as good as unlimited, and are too many for two jobs to draw the same. */
@@ -180,7 +182,10 @@ final class ChildProcess implements AutoCloseable {
     @Override
     public void close() {
         tree.kill();
-        exit.join();
+        // A process that belongs to another user or is blocked in the kernel must not keep the command from exiting.
+        exit.copy()
+                .completeOnTimeout(-1, KILL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         tree.close();
     }
 }
