@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** A Spring Boot service that answers with its process id and the pool size that it has bound. It knows nothing of Parley. */
 @RestController
 @EnableAutoConfiguration
-@EnableConfigurationProperties(Service.Database.class)
+@EnableConfigurationProperties({Service.Database.class, Service.Till.class})
 public class Service {
     @ConfigurationProperties("db")
     public static class Database {
@@ -23,17 +23,28 @@ public class Service {
         }
     }
 
+    /** Spring binds a record only at the start, never during a refresh. */
+    @ConfigurationProperties("till")
+    public record Till(int drawers) {}
+
     public record Status(long pid, int pool) {}
 
     private final Database database;
+    private final Till till;
 
-    public Service(Database database) {
+    public Service(Database database, Till till) {
         this.database = database;
+        this.till = till;
     }
 
     @GetMapping("/")
     public Status status() {
         return new Status(ProcessHandle.current().pid(), database.getPool());
+    }
+
+    @GetMapping("/till")
+    public Till till() {
+        return till;
     }
 
     public static void main(String[] args) {

@@ -8,7 +8,7 @@ spring:
       uri: ${PARLEY_URLS}
       token: ${PARLEY_TOKEN}
       headers:
-        Parley-Client: ${PARLEY_CLIENT:shop}
+        Parley-Client: ${PARLEY_CLIENT:}
 management.endpoints.web.exposure.include: health,refresh
 winner:
   of-base-and-own-base: own base file
