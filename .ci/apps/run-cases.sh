@@ -85,7 +85,7 @@ rollout() {
     expect "answer of web-$number" 'hello 20' "$(served $((2 + number)))"
     expect "starts of web-$number" 'hello 20' "$(cat "$logs/starts-$number")"
   done
-  expect 'roll-out of shop/_base/' 'running web-1 applied' "$(rollout_state "$same_application")"
+  await 'running web-1 applied' rollout_state "$same_application"
   expect 'roll-out of shop/dev/' running "$(rollout_state "$other_profile")"
   api "/v1/config-rollouts/$same_application:abort" -X POST >/dev/null
 }
