@@ -7,5 +7,6 @@ RUN ln -s /opt/parley/parley /usr/local/bin/parley \
 
 COPY server.js /app/
 USER 1000:1000
-ENTRYPOINT ["parley", "run", "orders", "--cache", "/var/cache/orders"]
-CMD ["--profile", "prod", "--", "node", "/app/server.js", "8080"]
+ENTRYPOINT ["parley", "run", "orders", "--cache", "/var/cache/orders", \
+            "--ready", "node -e 'fetch(`http://127.0.0.1:8080`).then(response => process.exit(response.ok ? 0 : 1))'"]
+CMD ["--profile", "prod", "--", "node", "/app/server.js", "8080", "0.0.0.0"]

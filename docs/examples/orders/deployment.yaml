@@ -18,7 +18,7 @@ spec:
       containers:
         - name: orders
           image: orders:1
-          args: [--profile, prod, --client, "$(POD_NAME),zone=a", --, node, /app/server.js, "8080"]
+          args: [--profile, prod, --client, "$(POD_NAME),zone=a", --, node, /app/server.js, "8080", "0.0.0.0"]
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}

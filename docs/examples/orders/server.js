@@ -1,4 +1,4 @@
-// A service that knows nothing of Parley. It reads environment variables, and its argument is the port to listen on.
+// A service that knows nothing of Parley. It reads environment variables, and its arguments are the port and address to listen on.
 // It fills its connection pool after the first request, so too large a pool crashes it only some seconds after it has become ready.
 const http = require("node:http");
 
@@ -17,4 +17,4 @@ function fillPool() {
 
 const server = http.createServer((request, response) => response.end(`pool ${pool}\n`));
 server.once("request", () => setTimeout(fillPool, 5000));
-server.listen(Number(process.argv[2] ?? 0), "127.0.0.1", () => console.log(`serving with a pool of ${pool}`));
+server.listen(Number(process.argv[2] ?? 0), process.argv[3] ?? "127.0.0.1", () => console.log(`serving with a pool of ${pool}`));
