@@ -85,6 +85,11 @@ public sealed interface LeaderCommand extends Command.SystemCommand {
      */
     @StoredAs(145)
     record RecordQueryResult(long epoch, long rollout, QueryResult result, long age) implements LeaderCommand {
+        public RecordQueryResult {
+            Bounds.notNegative("rollout", rollout);
+            Bounds.notNegative("age", age);
+        }
+
         @Override
         public int sinceLevel() {
             return EntryCodec.LEVEL_OF_TRIALS;

@@ -110,6 +110,8 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
     record NoteSessions(long rollout, long since, List<String> clients, List<String> sessions)
             implements RolloutCommand {
         public NoteSessions {
+            Bounds.notNegative("rollout", rollout);
+            Bounds.notNegative("since", since);
             clients = Bounds.list("clients", clients, Limits.LABELS_MAX);
             sessions = List.copyOf(sessions);
             Bounds.within("number of sessions", sessions.size(), clients.size(), clients.size());
@@ -139,6 +141,9 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
             long rollout, long since, String client, String session, TrialStatus status, String reason, long age)
             implements RolloutCommand {
         public ReportTrial {
+            Bounds.notNegative("rollout", rollout);
+            Bounds.notNegative("since", since);
+            Bounds.notNegative("age", age);
             Bounds.name(client);
             Bounds.name(session);
             Bounds.text("reason", reason);
