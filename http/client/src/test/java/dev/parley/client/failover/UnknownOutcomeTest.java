@@ -50,7 +50,7 @@ final class UnknownOutcomeTest {
 
         assertThrows(IllegalStateException.class, () -> waiter.acquire(Duration.ofMinutes(1)));
 
-        assertEquals("DELETE /v1/leases/7", writes.getLast());
+        assertEquals("DELETE /v1/leases/7", writes.get(writes.size() - 1));
     }
 
     @Test
