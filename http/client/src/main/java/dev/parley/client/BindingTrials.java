@@ -90,7 +90,7 @@ final class BindingTrials {
         return rejection();
     }
 
-    /** The program has taken the values, or the cluster has its rejection of them. */
+    /** The program has taken the values. */
     void settle() {
         settled = true;
         wake();

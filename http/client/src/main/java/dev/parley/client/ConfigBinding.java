@@ -204,7 +204,12 @@ public final class ConfigBinding<T> implements AutoCloseable {
                 Nodes.pause(RETRY_AFTER_MILLIS, false);
                 continue;
             }
-            trials.settle();
+            synchronized (updates) {
+                // A program that has refused its configuration is not running the values of any roll-out.
+                if (rejectedScopes.isEmpty()) {
+                    trials.settle();
+                }
+            }
             try {
                 Optional<BoundState> next = connected ? source.awaitChange() : Optional.of(source.read(timeout));
                 connected = true;

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param heardAge when the last report arrived that was worth recording
  * @param replacedAge when another session appeared under the same name, unless this one has reported since
- * @param vanished whether the session failed to report at the end of a stage, and has not reported since
+ * @param vanished whether the session gave no verdict at the end of a stage, and has reported nothing new since
  */
 public record TrialSession(
         String id, TrialStatus status, long begunAge, long heardAge, Optional<Long> replacedAge, boolean vanished) {
@@ -34,7 +34,9 @@ public record TrialSession(
         boolean overtaken = status.isFinal()
                 || reported == TrialStatus.OFFERED
                 || (age < heardAge && status != TrialStatus.OFFERED && !reported.isFinal());
-        return overtaken ? this : new TrialSession(id, reported, begunAge, age, Optional.empty(), false);
+        // An instance that never reaches a verdict would otherwise hold the stage again after each "continue".
+        boolean isStillStuck = vanished && status == TrialStatus.TRYING && reported == TrialStatus.TRYING;
+        return overtaken ? this : new TrialSession(id, reported, begunAge, age, Optional.empty(), isStillStuck);
     }
 
     public TrialSession asReplaced(long age) {

@@ -23,6 +23,7 @@ import dev.parley.store.rollout.PathTrail.Running;
 import dev.parley.store.rollout.PathTrail.Step;
 import dev.parley.store.rollout.QueryVerdict;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterEvents.Field;
 import dev.parley.store.view.ConfigEntry;
@@ -198,8 +199,25 @@ final class RolloutHandler {
     private static void goOn(BatchContext run, Rollout rollout) {
         if (rollout.state() == State.PAUSED) {
             long due = ClusterClock.ageMillis(run.map(), run.atMillis()) + rollout.due();
+            due = Math.max(due, endOfReplacementsTrial(run, rollout));
             change(run, "rollout_continued", rollout.in(State.RUNNING, due, "", run.atMillis(), run.nextRevision()));
         }
+    }
+
+    /** If a stage has paused for a lack of instances, those that were started since must run the value for the stage's whole time. */
+    private static long endOfReplacementsTrial(BatchContext run, Rollout rollout) {
+        long[] end = {0};
+        if (SystemKeys.number(run.map(), SystemKeys.rolloutUnread(rollout.id()), 0)
+                >= rollout.begun().size()) {
+            long length = rollout.currentStage().length().toMillis();
+            Rollouts.readers(run.map(), rollout.id(), reader -> {
+                reader.sessions().stream()
+                        .filter(TrialSession::isOpen)
+                        .forEach(session -> end[0] = Math.max(end[0], session.begunAge() + length));
+                return true;
+            });
+        }
+        return end[0];
     }
 
     private static void change(BatchContext run, String event, Rollout changed) {

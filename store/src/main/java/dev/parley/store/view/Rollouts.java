@@ -221,7 +221,7 @@ public final class Rollouts {
         return reader.get()
                 .session(report.session())
                 .map(session -> session.status() != report.status()
-                        || session.vanished()
+                        || (session.vanished() && report.status() != TrialStatus.TRYING)
                         || session.replacedAge().isPresent()
                         || session.heardAge() < timing(view, rollout.id()).outageAge()
                         || (rollout.isDue(report.age()) && !session.confirms(rollout.due())))

@@ -238,6 +238,21 @@ final class StageEvidenceTest {
         live.put("web-2/a", TRYING);
         assertEquals(RUNNING, after(660));
         assertEquals(PAUSED, after(20));
+        resume();
+        assertEquals(FINISHED, after(2));
+    }
+
+    @Test
+    void aCanaryThatIsStartedForAnEmptyStageRunsForTheWholeStage() {
+        begin();
+        assertEquals(PAUSED, after(62));
+        live.put("web-1/a", HEALTHY);
+        after(10);
+
+        resume();
+
+        assertEquals(RUNNING, after(49));
+        assertEquals(FINISHED, after(3));
     }
 
     @Test

@@ -170,6 +170,11 @@ public final class ConfigRolloutResource implements Resource {
         return rollout.paths().stream().allMatch(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
     }
 
+    /** A reason can quote values, so it is shown only to a caller who may read every path of the roll-out. */
+    static String visibleReason(Caller caller, Rollout rollout, String reason) {
+        return mayRead(caller, rollout) ? reason : "it rejected roll-out " + rollout.id();
+    }
+
     /** What the caller has begun or steered. Without the right to read the paths, it is told how far it is, and no values. */
     private static JsonWriter changed(Caller caller, OpenRead read, String id, Params params) {
         Rollout rollout = find(read, id, found -> true);

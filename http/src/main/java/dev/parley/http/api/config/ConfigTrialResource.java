@@ -86,14 +86,14 @@ public final class ConfigTrialResource implements Resource {
             Rollout rollout = find(request.caller(), read, report.rollout());
             command = command(read, rollout, report);
             if (!Rollouts.isWorthRecording(read.view(), rollout, command)) {
-                return response(read, rollout, report);
+                return response(request.caller(), read, rollout, report);
             }
         }
         Outcomes.answer(
                 request.replica().submit(Submission.of(command), timeout),
                 Outcomes.Asked.of(command)); // throws if it failed
         try (OpenRead read = level.reopen(request.replica())) {
-            return response(read, find(request.caller(), read, report.rollout()), report);
+            return response(request.caller(), read, find(request.caller(), read, report.rollout()), report);
         }
     }
 
@@ -153,11 +153,11 @@ public final class ConfigTrialResource implements Resource {
                 ClusterClock.ageMillis(read.view()));
     }
 
-    private static Answer response(OpenRead read, Rollout rollout, Report report) {
+    private static Answer response(Caller caller, OpenRead read, Rollout rollout, Report report) {
         Optional<String> rejection = Rollouts.reader(
                         read.view(), rollout.id(), report.client().name())
                 .filter(reader -> reader.said() == Said.REJECTED)
-                .map(Rollouts.Reader::reason);
+                .map(reader -> ConfigRolloutResource.visibleReason(caller, rollout, reader.reason()));
         JsonWriter json = new JsonWriter(128).object();
         json.name("state").text(RolloutJson.state(rollout.state()));
         json.name("rejected").bool(rejection.isPresent());

@@ -87,7 +87,10 @@ final class InstanceStates {
                 isCanary |= rollout.since(client).isPresent();
                 Rollouts.reader(read.view(), rollout.rollout(), client.name())
                         .filter(reader -> reader.said() == Said.REJECTED)
-                        .ifPresent(reader -> rejections.add(reader.reason()));
+                        .flatMap(reader -> Rollouts.find(read.view(), rollout.rollout())
+                                .map(found ->
+                                        ConfigRolloutResource.visibleReason(request.caller(), found, reader.reason())))
+                        .ifPresent(rejections::add);
             }
         }
         Optional<String> rejection = rejections.stream().findFirst();

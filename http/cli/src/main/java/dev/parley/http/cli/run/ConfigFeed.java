@@ -114,10 +114,9 @@ final class ConfigFeed implements AutoCloseable {
                     .map(parser)
                     .filter(config -> !hasAnswer
                             || !newEtag.equals(etag)
-                            || !config.layers().equals(layers))
-                    .map(config -> withRollouts(config, answer));
-            if (changed.isPresent() && !thread.isInterrupted()) {
-                trials.join(changed.get().rollouts());
+                            || !config.layers().equals(layers));
+            if (changed.isPresent()) {
+                changed = Optional.of(withRollouts(changed.get(), answer));
             }
             etag = newEtag;
             changed.ifPresent(config -> layers = config.layers());
@@ -133,12 +132,16 @@ final class ConfigFeed implements AutoCloseable {
     }
 
     /** During a roll-out the stable configuration is read too, so that it can be restored even if no node is reachable by then. */
-    private ProgramConfig withRollouts(ProgramConfig config, NodeAnswer answer) {
+    private ProgramConfig withRollouts(ProgramConfig config, NodeAnswer answer) throws InterruptedException {
         Set<Long> rollouts = new TreeSet<>();
         for (String id : answer.header("Parley-Rollouts").orElse("none").split(",", -1)) {
             if (id.strip().matches("\\d{1,18}")) {
                 rollouts.add(Long.valueOf(id.strip()));
             }
+        }
+        // The node expects a report from now on, even if this process is stopped during the next request.
+        if (!thread.isInterrupted()) {
+            trials.join(rollouts);
         }
         if (rollouts.isEmpty()) {
             return config;
