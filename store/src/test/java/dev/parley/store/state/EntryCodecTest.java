@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
@@ -126,7 +127,10 @@ final class EntryCodecTest {
     void onlyCommandsOfTheFirstReleaseAreOfTheLowestLevel() {
         RandomRecords random = new RandomRecords(new SplittableRandom(1));
         String lowest = RandomRecords.kinds(Command.class)
-                .filter(kind -> ((Command) random.any(kind)).sinceLevel() == EntryCodec.LOWEST_LEVEL)
+                // One sample is not enough, because the level of some commands depends on their content.
+                .filter(kind -> Stream.generate(() -> (Command) random.any(kind))
+                        .limit(20)
+                        .anyMatch(command -> command.sinceLevel() == EntryCodec.LOWEST_LEVEL))
                 .map(Class::getSimpleName)
                 .sorted()
                 .collect(Collectors.joining(" "));
