@@ -64,8 +64,8 @@ class KnownHistoriesTest {
         Set<String> accepted = models(cases, true);
         Set<String> rejected = models(cases, false);
         for (String model : Checkers.all().keySet()) {
-            // These two are judged in tests of their own: one with published histories, one with backups.
-            if (!Set.of("cas-register", "backup").contains(model)) {
+            // These have tests of their own: with published histories, with backups, and RealClientsCheckerTest.
+            if (!Set.of("cas-register", "backup", "real-clients").contains(model)) {
                 assertTrue(accepted.contains(model), () -> "no case is valid for " + model);
                 assertTrue(rejected.contains(model), () -> "no case is a violation for " + model);
             }
