@@ -47,6 +47,14 @@ final class PlainKvCommandTest {
                 exchange.getResponseBody().write(body);
             }
         });
+        // On a slow machine, a command probes the node while it waits.
+        for (String probe : List.of("/readyz", "/other/readyz")) {
+            server.createContext(probe, exchange -> {
+                try (exchange) {
+                    exchange.sendResponseHeaders(200, -1);
+                }
+            });
+        }
         server.start();
         url = "http://127.0.0.1:" + server.getAddress().getPort();
     }

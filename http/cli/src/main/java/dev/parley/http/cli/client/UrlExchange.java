@@ -3,6 +3,7 @@ package dev.parley.http.cli.client;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeTransport;
 import dev.parley.http.cli.output.WaitNotice;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -61,7 +62,28 @@ public final class UrlExchange implements NodeTransport.Exchange {
             throw new IOException("the response is not HTTP");
         }
         InputStream body = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
-        return new NodeTransport.Head(status, headers(), body == null ? InputStream.nullInputStream() : body);
+        return new NodeTransport.Head(
+                status, headers(), disconnectingAtEnd(body == null ? InputStream.nullInputStream() : body));
+    }
+
+    /**
+     * If a server closes the connection without saying so, the JDK pools that connection, and the next request fails on it. {@link #close}
+     * runs in the background, which is too late to prevent that.
+     */
+    private InputStream disconnectingAtEnd(InputStream body) {
+        return new FilterInputStream(body) {
+            private boolean ended;
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = ended ? -1 : super.read(buffer, offset, length);
+                if (count < 0) {
+                    ended = true;
+                    connection.disconnect();
+                }
+                return count;
+            }
+        };
     }
 
     private HttpHeaders headers() {
