@@ -48,7 +48,7 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
     }
 
     /** Scenarios expect elections only where they cause them, so a leader that waits for a processor must not be replaced at once. */
-    private static Map<String, String> withDefaults(Map<String, String> settings) {
+    public static Map<String, String> withDefaults(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.putIfAbsent("PARLEY_ZOOKEEPER_EMBEDDED_ELECTION_TIMEOUT", "2s");
         return all;

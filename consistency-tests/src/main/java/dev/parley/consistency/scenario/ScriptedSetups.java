@@ -164,7 +164,7 @@ final class ScriptedSetups {
 
     /** A member restarts with a list of peers that names only itself. What it acknowledges afterwards must reach the others, and vice versa. */
     static Setup editedPeers(TestBed bed) {
-        LocalProcesses cluster = new LocalProcesses(bed.build(), 3, bed.directory(), Map.of());
+        LocalProcesses cluster = new LocalProcesses(bed.build(), 3, bed.directory(), TestBed.withDefaults(Map.of()));
         Machine unchanged = cluster.machines().getFirst();
         Machine edited = cluster.machines().getLast();
         return new Setup(cluster, context -> {

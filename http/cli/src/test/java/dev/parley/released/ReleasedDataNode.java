@@ -1,5 +1,6 @@
 package dev.parley.released;
 
+import dev.parley.http.cli.BusyMachine;
 import dev.parley.http.cli.TestProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,6 +50,9 @@ final class ReleasedDataNode implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+        if (classPath.equals(today())) {
+            builder.environment().putAll(BusyMachine.ENVIRONMENT);
+        }
         try {
             return new ReleasedDataNode(new ReleasedDataClient(port), output, builder.start());
         } catch (IOException failure) {

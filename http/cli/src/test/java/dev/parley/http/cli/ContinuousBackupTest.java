@@ -321,6 +321,7 @@ final class ContinuousBackupTest {
 
     private ConfigSources sources(int node, String data) {
         return new ConfigSources()
+                .environment(BusyMachine.ENVIRONMENT)
                 .flag("node.id", "n" + node)
                 .flag("cluster.secret", SECRET)
                 .flag("data.directory", path(data))

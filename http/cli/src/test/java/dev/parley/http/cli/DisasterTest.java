@@ -349,7 +349,7 @@ final class DisasterTest {
                 "http.port",
                 Integer.toString(httpPort(node))));
         all.putAll(flags);
-        var sources = new ConfigSources();
+        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
         all.forEach(sources::flag);
         return NodeConfig.from(sources);
     }

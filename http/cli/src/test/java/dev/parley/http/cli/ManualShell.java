@@ -49,6 +49,7 @@ final class ManualShell implements AutoCloseable {
                 .directory(directory.toFile())
                 .redirectError(directory.resolve("shell.log").toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+        builder.environment().putAll(BusyMachine.ENVIRONMENT);
         builder.environment().put("PARLEY_HTTP_PORT", Integer.toString(port));
         builder.environment().put("PARLEY_ENDPOINT", "http://127.0.0.1:" + port);
         builder.environment().put("CURL_HOME", directory.toString());

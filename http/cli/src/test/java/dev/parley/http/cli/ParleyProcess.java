@@ -92,6 +92,7 @@ final class ParleyProcess implements AutoCloseable {
             command.addAll(List.of(arguments));
             var builder = new ProcessBuilder(command).directory(directory.toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+            builder.environment().putAll(BusyMachine.ENVIRONMENT);
             builder.environment().putAll(environment);
             return new ParleyProcess(builder.start());
         } catch (IOException failure) {

@@ -92,7 +92,7 @@ final class SecretFileExchangeTest {
     @Test
     void theTokenOfAProgramCountsWithEveryAdmittedSecret() throws Exception {
         Path file = Files.write(directory.resolve("secret"), List.of(NEW, OLD));
-        var sources = new ConfigSources();
+        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
         ClusterLayout.in(directory, 1, port).settings(1, file).forEach(sources::flag);
         nodes[0] = Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
         enforceRights();
@@ -120,7 +120,7 @@ final class SecretFileExchangeTest {
 
     private void start(int node, List<String> secrets) throws IOException {
         Path file = Files.write(directory.resolve("secret-" + node), secrets);
-        var sources = new ConfigSources();
+        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
         ClusterLayout.in(directory, nodes.length, port).settings(node + 1, file).forEach(sources::flag);
         nodes[node] = Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
     }

@@ -92,6 +92,7 @@ final class StoredEnsembleTest {
             previous.close();
         }
         var sources = new ConfigSources()
+                .environment(BusyMachine.ENVIRONMENT)
                 .flag("node.id", "n" + node)
                 .flag("cluster.secret", "the-secret-of-this-test")
                 .flag("data.directory", directory.resolve("n" + node).toString())

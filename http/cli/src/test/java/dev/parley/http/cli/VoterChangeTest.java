@@ -272,6 +272,7 @@ final class VoterChangeTest {
 
     private NodeConfig config(int node, Map<String, String> flags) {
         var sources = new ConfigSources()
+                .environment(BusyMachine.ENVIRONMENT)
                 .flag("node.id", "n" + node)
                 .flag("cluster.secret", "the-secret-of-this-test")
                 .flag("data.directory", directory.resolve("n" + node).toString())
