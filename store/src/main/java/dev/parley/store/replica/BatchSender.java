@@ -12,9 +12,6 @@ final class BatchSender {
     /** After so many commands the owner looks whether they fill a batch. */
     static final int COMMANDS_AWAITED_MAX = 64;
 
-    /** A log that never answers sooner than this is distant, so that waiting for its answers would add to the latency of writes. */
-    private static final long DISTANT_NANOS = 8_000_000;
-
     /** The longest time for which commands are collected for a distant log. */
     private static final long OVERDUE_NANOS = 5_000_000;
 
@@ -113,7 +110,7 @@ final class BatchSender {
 
     /** From when a batch of any size follows those that are under way to a distant log; never for a log that is near. */
     private long overdueNanos() {
-        return latency.shortestNanos() >= DISTANT_NANOS && pipeline.hasRoomForOverdueBatch()
+        return latency.isDistant() && pipeline.hasRoomForOverdueBatch()
                 ? rhythm.sentNanos + OVERDUE_NANOS
                 : Long.MAX_VALUE;
     }

@@ -1,30 +1,32 @@
 package dev.parley.store.replica;
 
-import java.util.Arrays;
-
 /** How long the log took to answer this node's most recent appends. Until there are enough samples, the log is assumed to be near. */
 final class LogLatency {
     private static final int SAMPLES = 8;
+    private static final long DISTANT_NANOS = 8_000_000;
 
     private final long[] nanos = new long[SAMPLES];
     private int next;
     private long shortestNanos;
+    private long longestNanos;
 
     void record(long tookNanos) {
         nanos[next] = tookNanos;
         next = (next + 1) % SAMPLES;
         shortestNanos = tookNanos;
+        longestNanos = tookNanos;
         for (long sample : nanos) {
             shortestNanos = Math.min(shortestNanos, sample);
+            longestNanos = Math.max(longestNanos, sample);
         }
     }
 
-    /** Estimates the part of the latency that is due to distance: load delays some appends, but distance delays all of them. */
-    long shortestNanos() {
-        return shortestNanos;
+    /** Distance delays all appends alike. Overload delays them unevenly, and more appends would only make it worse. */
+    boolean isDistant() {
+        return shortestNanos >= DISTANT_NANOS && longestNanos < 2 * shortestNanos;
     }
 
     long longestNanos() {
-        return Arrays.stream(nanos).max().orElseThrow();
+        return longestNanos;
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.store.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.replica.HandDriven.Promise;
@@ -61,6 +62,19 @@ final class DistantLogTest {
         node.submit(HandDriven.put("waits", "1"), HandDriven.PATIENCE);
 
         assertEquals(Duration.ofMillis(3).toNanos(), node.core.nextFlush().dueNanos() - node.time.nowNanos());
+    }
+
+    @Test
+    void unevenDelaysCountAsOverloadAndNotAsDistance() {
+        var latency = new LogLatency();
+        for (int i = 0; i < 8; i++) {
+            latency.record(Duration.ofMillis(20 + i).toNanos());
+        }
+        assertTrue(latency.isDistant());
+
+        latency.record(Duration.ofMillis(60).toNanos());
+
+        assertFalse(latency.isDistant());
     }
 
     @Test
