@@ -106,18 +106,19 @@ public record EmbeddedConfig(
                 tls);
     }
 
-    /** The tick stays the same, so that a leader's heartbeats are frequent enough for followers with any other timeout. */
+    /** A longer timeout needs fewer heartbeats, but a leader sends one every 250 ms at least, for followers with a shorter timeout. */
     public EmbeddedConfig withElectionTimeout(Duration timeout) {
         int millis = Math.toIntExact(timeout.toMillis());
+        int tick = Math.clamp(millis / 4, 200, 500);
         return new EmbeddedConfig(
                 myId,
                 peers,
                 clientHost,
                 clientPort,
                 dataDir,
-                tickTimeMillis,
-                initLimitTicks,
-                Math.max(syncLimitTicks, Math.ceilDiv(millis, tickTimeMillis)),
+                tick,
+                initLimitTicks * tickTimeMillis / tick,
+                Math.ceilDiv(Math.max(syncLimitTicks * tickTimeMillis, millis), tick),
                 millis,
                 sessionTimeoutMinMillis,
                 sessionTimeoutMaxMillis,

@@ -46,10 +46,11 @@ final class QuorumTimeoutsTest {
     }
 
     @Test
-    void aLongerElectionTimeoutExtendsTheLeadersTimeoutButKeepsItsHeartbeats() {
+    void aLongerElectionTimeoutExtendsTheLeadersTimeoutButKeepsHeartbeatsFrequent() {
         EmbeddedConfig tolerant = CONFIG.withElectionTimeout(Duration.ofSeconds(5));
 
         assertEquals(5_000, tolerant.syncLimitTicks() * tolerant.tickTimeMillis());
-        assertEquals(CONFIG.tickTimeMillis(), tolerant.tickTimeMillis());
+        assertEquals(500, tolerant.tickTimeMillis());
+        assertEquals(20_000, tolerant.initLimitTicks() * tolerant.tickTimeMillis());
     }
 }
