@@ -27,6 +27,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -132,10 +134,22 @@ final class TrainCommand implements Runnable {
                                 ClientTls.context(Optional.of(security.authority()), Optional.empty(), Instant.now())));
                 if (time.isPositive()) {
                     putAndGet(plan(node.address(), time.dividedBy(2), access), CONNECTIONS);
+                    repeatHandshakes(node.address(), access.tls().orElseThrow(), time);
                 }
             }
         } catch (IOException | GeneralSecurityException failure) {
             throw new CommandFailure(ExitCode.FAILED, "no node with TLS could be trained: " + failure);
+        }
+    }
+
+    /** Clients open many connections during an election, and handshakes in code that is not compiled yet would prolong that election. */
+    private static void repeatHandshakes(InetSocketAddress node, SSLContext tls, Duration time) throws IOException {
+        long end = System.nanoTime() + time.toNanos();
+        while (System.nanoTime() - end < 0) {
+            try (var socket = (SSLSocket) tls.getSocketFactory().createSocket(node.getAddress(), node.getPort())) {
+                socket.setTcpNoDelay(true);
+                socket.startHandshake();
+            }
         }
     }
 
