@@ -54,7 +54,8 @@ final class ConsoleBrowserTest {
     private static final int ORDERS = 100_000;
     private static final int ORDERS_PER_LOAD = 20_000;
 
-    private static final double FRAME_MILLIS_MAX = 50;
+    /** A list scrolls smoothly because it renders only the rows near its visible part. */
+    private static final int RENDERED_ROWS_MAX = 200;
 
     private static final int WIRE_BYTES_MAX = 400_000;
 
@@ -234,7 +235,7 @@ final class ConsoleBrowserTest {
     }
 
     @Test
-    @DisplayName("a value among 100,000 keys is found, and scrolling through them is smooth")
+    @DisplayName("a value among 100,000 keys is found, and scrolling renders only a few of them")
     void aValueIsFoundAmongAHundredThousandKeys() {
         for (int from = 0; from < ORDERS; from += ORDERS_PER_LOAD) {
             others(
@@ -251,10 +252,15 @@ final class ConsoleBrowserTest {
         visit("keys?prefix=orders/");
         Locator list = page.getByRole(AriaRole.TREE);
         assertThat(list).containsText("000001");
-        double frame = new FrameWork(page).mostMillis(list);
-        assertTrue(frame <= FRAME_MILLIS_MAX, frame + " ms for a frame");
-        // It arrives page by page.
-        assertThat(list).containsText("099999");
+        // The keys arrive page by page, so the end of the list moves.
+        ParleyProcess.await("last key", () -> {
+            for (int tenth = 1; tenth <= 10; tenth++) {
+                scrollTo(list, tenth / 10.0);
+                int rows = list.getByRole(AriaRole.TREEITEM).count();
+                assertTrue(rows > 0 && rows <= RENDERED_ROWS_MAX, rows + " rows are rendered");
+            }
+            return list.textContent().contains("099999");
+        });
 
         page.keyboard().press("/");
         page.keyboard().type("CUSTOMER 012345");
@@ -266,6 +272,15 @@ final class ConsoleBrowserTest {
         assertThat(page).hasURL(Pattern.compile(".*key=orders%2F087655.*"));
         assertThat(value()).hasValue("of customer 012345");
         assertReadable(page);
+    }
+
+    private static void scrollTo(Locator list, double fraction) {
+        list.evaluate("""
+            (list, fraction) => new Promise((drawn) => {
+              list.scrollTop = list.scrollHeight * fraction;
+              requestAnimationFrame(() => requestAnimationFrame(drawn));
+            })\
+            """, fraction);
     }
 
     @Test
