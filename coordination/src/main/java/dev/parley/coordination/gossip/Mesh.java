@@ -28,6 +28,9 @@ public final class Mesh implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
     private static final int LATE_TICKS = 3;
 
+    /** Probes on the data lane only keep its connection from timing out, so they can be rare. */
+    private static final int TICKS_PER_DATA_PROBE = 10;
+
     private final MeshConfig config;
     private final Transport transport;
     private final Map<Integer, PeerService> services = new ConcurrentHashMap<>();
@@ -176,10 +179,10 @@ public final class Mesh implements AutoCloseable {
         while (!closed.get()) {
             sequence++;
             byte[] ping = new Frame.Ping(sequence).encode();
-            links.values().forEach(lanes -> {
-                lanes.get(LinkType.CONTROL).offer(Priority.PROBE, ping);
-                lanes.get(LinkType.DATA).offer(Priority.DATA_PROBE, ping);
-            });
+            links.values().forEach(lanes -> lanes.get(LinkType.CONTROL).offer(Priority.PROBE, ping));
+            if (sequence % TICKS_PER_DATA_PROBE == 0) {
+                links.values().forEach(lanes -> lanes.get(LinkType.DATA).offer(Priority.DATA_PROBE, ping));
+            }
             tell(detected());
             LockSupport.parkNanos(config.probeEvery().toNanos());
         }
