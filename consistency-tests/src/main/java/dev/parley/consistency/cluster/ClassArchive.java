@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An archive of the classes that a node loads. It saves a third of the processor time of each start. The JVM makes it during one short life of a node, and
+ * An archive of the classes that a node loads. It about halves the processor time of each start. Java 25 makes it during one short life of a node, and
  * ignores it when it was made by another JVM or of another jar.
  */
 final class ClassArchive {
@@ -35,7 +35,7 @@ final class ClassArchive {
 
     /** Locks within this process; the lock of a file is for others, which would all make the same archive at once. */
     private static synchronized Optional<Path> find(Path jar, List<String> jvm) {
-        Path archive = jar.resolveSibling("parley-nodes.jsa");
+        Path archive = jar.resolveSibling("parley-nodes.aot");
         try {
             if (isOf(jar, archive)) {
                 return Optional.of(archive);
@@ -65,7 +65,7 @@ final class ClassArchive {
                 archive.getFileName() + "." + ProcessHandle.current().pid());
         try (ReservedPorts ports = new ReservedPorts()) {
             List<String> command = new ArrayList<>(jvm);
-            command.addAll(List.of("-XX:ArchiveClassesAtExit=" + made, "-jar", jar.toString(), "train"));
+            command.addAll(List.of("-XX:AOTCacheOutput=" + made, "-jar", jar.toString(), "train"));
             command.addAll(List.of("--data", directory.toString(), "--port", Integer.toString(ports.take())));
             if (Shell.end(command).exit() != 0 || !Files.exists(made)) {
                 return Optional.empty();

@@ -70,7 +70,8 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
         List<String> command = jvm(heap);
         ClassArchive.of(jar, List.copyOf(command))
                 // The archive of the JVM's own classes lacks our options, which would be reported at every start.
-                .ifPresent(archive -> command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off")));
+                .ifPresent(archive ->
+                        command.addAll(List.of("-XX:AOTCache=" + archive, "-Xlog:cds=off", "-Xlog:aot=off")));
         return command;
     }
 
@@ -80,7 +81,15 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
+                // Most nodes live for seconds, so compiling less saves more than the compiled code would.
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:C1MaxInlineLevel=2",
+                "-XX:C1MaxInlineSize=20",
+                "-XX:-AOTReplayTraining",
+                "-XX:ArchiveRelocationMode=0",
+                "-XX:MetaspaceSize=128m",
                 // Not every system has them, which would be reported at every start.
                 "-XX:+UseTransparentHugePages",
                 "-Xlog:pagesize=off",

@@ -76,16 +76,13 @@ final class TrainCommand implements Runnable {
                 endpoint.ask(terminal, "PUT", "/v1/kv/train" + i, new byte[] {'x'}, Map.of());
                 endpoint.get(terminal, "/v1/kv/train" + i);
             }
+            coordinate(endpoint);
             if (busy.isPositive()) {
                 keepBusy(endpoint, node.address(), busy.dividedBy(2));
             }
         }
-        if (busy.isPositive()) {
-            trainCluster(busy.dividedBy(4));
-        }
-        if (busy.isPositive() || !client.isEmpty()) {
-            trainSecureNode(busy.dividedBy(4));
-        }
+        trainCluster(busy.dividedBy(4));
+        trainSecureNode(busy.dividedBy(4));
     }
 
     /** With what clients do most, in turn, because methods that see only one kind of call are compiled for that kind. */
@@ -111,6 +108,9 @@ final class TrainCommand implements Runnable {
     /** The ZooKeeper servers of several nodes agree by other code than a single one needs. */
     private void trainCluster(Duration time) {
         try (var nodes = new TrainingNodes(data.resolve("three"), CLUSTER, port, Map.of())) {
+            if (time.isZero()) {
+                return;
+            }
             BenchPlan plan = plan(nodes.address(), time.dividedBy(4), BenchAccess.OPEN);
             putAndGet(plan, CONNECTIONS);
             // A single client makes the most log entries and read indexes, whose code would otherwise not count as hot.

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -77,10 +77,7 @@ public record TestProgram(String classPath, Path cache) {
         try (Stream<Path> all = Files.walk(directory)) {
             files = all.filter(Files::isRegularFile).sorted().toList();
         }
-        String content = files.stream()
-                .map(file -> file + " " + file.toFile().length() + " "
-                        + file.toFile().lastModified())
-                .collect(Collectors.joining("\n"));
+        String content = checksums(files);
         Path list = Path.of(jar + ".list");
         if (Files.exists(list) && Files.exists(jar) && Files.readString(list).equals(content)) {
             return false;
@@ -97,11 +94,23 @@ public record TestProgram(String classPath, Path cache) {
         return true;
     }
 
+    /** Every build writes some files anew, so modification times would repeat the training although nothing has changed. */
+    private static String checksums(List<Path> files) throws IOException {
+        var lines = new StringBuilder();
+        for (Path file : files) {
+            var checksum = new CRC32();
+            checksum.update(Files.readAllBytes(file));
+            lines.append(file).append(' ').append(checksum.getValue()).append('\n');
+        }
+        return lines.toString();
+    }
+
     /** A short life of a node, from which the JVM learns what the others will load. */
     private void train() throws IOException {
         Files.deleteIfExists(cache);
         Path data = Files.createTempDirectory(DIRECTORY, "data");
-        List<String> command = new ArrayList<>(java(List.of("-XX:AOTCacheOutput=" + cache)));
+        List<String> command =
+                new ArrayList<>(java(List.of("-XX:AOTCacheOutput=" + cache, "-XX:+BytecodeVerificationRemote")));
         command.addAll(List.of(
                 "train", "--data", data.toString(), "--port", Integer.toString(dev.parley.http.TestPorts.free(1))));
         Process training = new ProcessBuilder(command)
@@ -147,7 +156,17 @@ public record TestProgram(String classPath, Path cache) {
         command.addAll(List.of(
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
+                // These processes live for seconds, so compiling less saves more than the compiled code would.
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:C1MaxInlineLevel=2",
+                "-XX:C1MaxInlineSize=20",
+                "-XX:-AOTReplayTraining",
+                "-XX:ArchiveRelocationMode=0",
+                "-XX:-BytecodeVerificationRemote",
+                "-XX:-UsePerfData",
+                "-XX:MetaspaceSize=128m",
                 "-XX:+UseTransparentHugePages",
                 "-Xlog:pagesize=off")); // not every system has them
         return command;
