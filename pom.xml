@@ -68,13 +68,18 @@
     <!-- Tests that need more than a JDK, or that take long, run in the profile "extended". -->
     <test.tags/>
     <test.excluded.tags>extended</test.excluded.tags>
-    <!-- Short tests run much code a few times each, so the JVM's optimizing compiler costs more processor time than it saves. -->
-    <test.jvm.arguments.more>-XX:TieredStopAtLevel=1</test.jvm.arguments.more>
+    <!-- Many tests wait for nodes that they started, so this is more than the two cores of CI. -->
+    <test.processes>3</test.processes>
+    <!--
+      Tests run much code a few times each, so the JVM's optimizing compiler costs more processor time than it saves. Bytecode is verified
+      where the launcher starts the program, and not again in every test process.
+    -->
+    <test.jvm.arguments.more>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.arguments.more>
     <!--
       MapDB unmaps files through sun.misc.Unsafe and Jetty and ZooKeeper load native code; JDK 24 and later warn about
       both on every start. The first flag lets a JDK that does not know the others yet (21 to 23) ignore them.
     -->
-    <test.jvm.arguments>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -Xmx1g -Djava.net.preferIPv4Stack=true -Duser.timezone=UTC</test.jvm.arguments>
+    <test.jvm.arguments>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=192m -Xmx1g -Djava.net.preferIPv4Stack=true -Duser.timezone=UTC</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -432,8 +437,7 @@
           <configuration>
             <!-- Surefire puts the number of the process here, and nothing among its system properties. -->
             <argLine>${test.jvm.arguments} ${test.jvm.arguments.more} -Dtest.process=${surefire.forkNumber}</argLine>
-            <!-- Many tests wait for nodes that they started, so this is more than the two cores of CI. -->
-            <forkCount>4</forkCount>
+            <forkCount>${test.processes}</forkCount>
             <!-- Most classes with such tests then come before the quick ones, so that neither process waits for the other one's last class. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- Only classes that are annotated with @Execution(CONCURRENT), whose tests mostly wait, run several of them at a time. -->
@@ -560,7 +564,8 @@
     <profile>
       <id>extended</id>
       <properties>
-        <test.jvm.arguments.more/>
+        <!-- A cluster and its clients use processor time for as long as they run, so more tests at once take longer in all. -->
+        <test.processes>2</test.processes>
         <test.tags>extended</test.tags>
         <test.excluded.tags/>
       </properties>
@@ -657,9 +662,8 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <fork>true</fork>
                 <compilerArgs combine.children="append">
-                  <!-- Each compiler process lives for seconds, too short for the JVM's optimizing compiler to pay off. -->
+                  <!-- The compiler normally runs inside Maven, with the options of .mvn/jvm.config. The -J options are for a toolchain's compiler. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
                   <arg>-J-Xms512m</arg>

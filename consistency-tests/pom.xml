@@ -12,8 +12,6 @@
   <name>Parley consistency</name>
 
   <properties>
-    <!-- The checkers search for a long time, which needs the optimizing compiler. -->
-    <test.jvm.arguments.more/>
     <!-- The toolchain's; see the profile below. -->
     <variants.java>java</variants.java>
   </properties>
@@ -73,13 +71,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- One more than elsewhere, since soaks often wait. With all soaks at once, nodes would take too long to start. -->
-          <forkCount>5</forkCount>
-        </configuration>
-      </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>

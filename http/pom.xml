@@ -11,11 +11,6 @@
   <artifactId>parley-http</artifactId>
   <name>Parley http</name>
 
-  <properties>
-    <!-- These tests run much code a few times each: the second compiler of the JVM takes more processor time than it spares. -->
-    <test.jvm.arguments.more>-XX:TieredStopAtLevel=1</test.jvm.arguments.more>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.parley</groupId>

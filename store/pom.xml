@@ -62,4 +62,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The simulations run for long enough that the JVM's optimizing compiler pays off. -->
+    <profile>
+      <id>extended</id>
+      <properties>
+        <test.jvm.arguments.more>-XX:FreqInlineSize=120 -XX:InlineSmallCode=1200</test.jvm.arguments.more>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -13,11 +13,6 @@
   <name>Parley cli</name>
   <description>The command line, and the runnable JAR that contains the whole program</description>
 
-  <properties>
-    <!-- These tests run much code a few times each: the second compiler of the JVM takes more processor time than it spares. -->
-    <test.jvm.arguments.more>-XX:TieredStopAtLevel=1</test.jvm.arguments.more>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.parley</groupId>

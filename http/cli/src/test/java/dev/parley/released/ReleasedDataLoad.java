@@ -59,6 +59,7 @@ final class ReleasedDataLoad implements AutoCloseable {
                     return;
                 }
                 node = (node + 1) % nodes.size();
+                LockSupport.parkNanos(PAUSE_NANOS);
             }
             register.isAtLeast(value);
             writesThrough.incrementAndGet(node);

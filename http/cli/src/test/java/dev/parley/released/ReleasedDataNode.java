@@ -131,7 +131,7 @@ final class ReleasedDataNode implements AutoCloseable {
             if (System.nanoTime() > deadline) {
                 return false;
             }
-            LockSupport.parkNanos(50_000_000);
+            LockSupport.parkNanos(100_000_000);
         }
         return true;
     }

@@ -9,8 +9,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Clients behind a load balancer, which write all the time, each time to a node that said that it is ready when it was asked last. */
 final class BalancedWrites implements AutoCloseable {
-    private static final long PAUSE_NANOS = 20_000_000;
-
     /** How often a load balancer asks. */
     private static final long LOOK_NANOS = 1_000_000_000;
 
@@ -43,16 +41,19 @@ final class BalancedWrites implements AutoCloseable {
 
     private void write() {
         while (!ended) {
-            for (int node : ready) {
-                int number = written.get();
-                KvClient.Answer answer = client.put(node, "balanced/" + number + "?timeout=20s", "x");
-                if (answer.status() == 201) {
-                    written.incrementAndGet();
-                } else {
-                    refused.add(node + ": " + answer);
-                }
+            BusyMachine.paced(this::writeToEachNode);
+        }
+    }
+
+    private void writeToEachNode() {
+        for (int node : ready) {
+            int number = written.get();
+            KvClient.Answer answer = client.put(node, "balanced/" + number + "?timeout=20s", "x");
+            if (answer.status() == 201) {
+                written.incrementAndGet();
+            } else {
+                refused.add(node + ": " + answer);
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 

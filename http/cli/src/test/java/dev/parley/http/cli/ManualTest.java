@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("extended")
 final class ManualTest {
-    /** Pages that are typed at the same time. Starting a node is mostly waiting. */
-    private static final int AT_ONCE = 5;
+    /** Pages that are typed at the same time. With more, nodes on a slow machine miss the timeouts of the examples. */
+    private static final int AT_ONCE = 3;
 
     private final ExecutorService typists = Executors.newFixedThreadPool(AT_ONCE);
 

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
  * again to another node, as clients are told to. Everything else that is no success is a failure.
  */
 final class SteadyClient implements AutoCloseable {
-    /** Between two rounds, so that they leave the processors to the nodes that start. */
+    /** Between two attempts, so that they leave the processors to the nodes that start. */
     private static final long PAUSE_NANOS = 20_000_000;
 
     /**
@@ -94,9 +94,10 @@ final class SteadyClient implements AutoCloseable {
 
     private void run() {
         while (!ends) {
-            between(() -> round(rounds.get()));
-            rounds.incrementAndGet();
-            LockSupport.parkNanos(PAUSE_NANOS);
+            BusyMachine.paced(() -> {
+                between(() -> round(rounds.get()));
+                rounds.incrementAndGet();
+            });
         }
     }
 
