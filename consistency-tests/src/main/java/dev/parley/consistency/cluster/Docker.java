@@ -193,7 +193,8 @@ public final class Docker implements Cluster {
         settings.putIfAbsent("PARLEY_STORAGE_RESERVE", "16MiB"); // Small, because the disks are.
         // Most nodes run for less time than the second compiler takes to make them fast.
         settings.putIfAbsent(
-                "PARLEY_JAVA_OPTIONS", "-Xmx320m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining");
+                "PARLEY_JAVA_OPTIONS",
+                "-Xmx320m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
         settings.putAll(place);
         List<Bind> binds = new ArrayList<>(List.of(new Bind(disk.toString(), new Volume("/var/lib/parley"))));
         kind.overlay()
