@@ -69,7 +69,7 @@
     <test.tags/>
     <test.excluded.tags>extended</test.excluded.tags>
     <!-- Many tests wait for nodes that they started, so this is more than the two cores of CI. -->
-    <test.processes>3</test.processes>
+    <test.processes>4</test.processes>
     <!--
       Tests run much code a few times each, so the JVM's optimizing compiler costs more processor time than it saves. Bytecode is verified
       where the launcher starts the program, and not again in every test process.

@@ -113,4 +113,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- CatchUpTest compares large chat histories, which is too slow without the JVM's optimizing compiler. -->
+    <profile>
+      <id>extended</id>
+      <properties>
+        <test.jvm.arguments.more/>
+      </properties>
+    </profile>
+  </profiles>
 </project>
