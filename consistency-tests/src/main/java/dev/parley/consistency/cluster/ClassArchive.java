@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An archive of the classes that a node loads. It about halves the processor time of each start. Java 25 makes it during one short life of a node, and
+ * An archive of the classes that a node loads. It saves processor time at each start. Java 25 makes it during one short life of a node, and
  * ignores it when it was made by another JVM or of another jar.
  */
 final class ClassArchive {

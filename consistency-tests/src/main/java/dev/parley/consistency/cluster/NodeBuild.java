@@ -81,7 +81,7 @@ public record NodeBuild(Path java, Path jar, Optional<Path> overlay, String imag
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseSerialGC",
-                // Most nodes live for seconds, so compiling less saves more than the compiled code would.
+                // Most nodes live for seconds, which is too short for JIT optimizations to pay off.
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:TieredStopAtLevel=1",

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("extended")
 final class ManualTest {
-    /** Pages that are typed at the same time. With more, nodes on a slow machine miss the timeouts of the examples. */
+    /** How many pages run at the same time. The number is low because the examples use the default timeouts. */
     private static final int AT_ONCE = 3;
 
     private final ExecutorService typists = Executors.newFixedThreadPool(AT_ONCE);

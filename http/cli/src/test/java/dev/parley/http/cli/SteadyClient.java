@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
  * again to another node, as clients are told to. Everything else that is no success is a failure.
  */
 final class SteadyClient implements AutoCloseable {
-    /** Between two attempts, so that they leave the processors to the nodes that start. */
+    /** The pause before a refused request is sent again, which leaves processor time to a starting node. */
     private static final long PAUSE_NANOS = 20_000_000;
 
     /**

@@ -156,7 +156,7 @@ public record TestProgram(String classPath, Path cache) {
         command.addAll(List.of(
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
-                // These processes live for seconds, so compiling less saves more than the compiled code would.
+                // These processes live for seconds, which is too short for JIT optimizations to pay off.
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:TieredStopAtLevel=1",
