@@ -112,7 +112,7 @@ public record TestProgram(String classPath, Path cache) {
         List<String> command =
                 new ArrayList<>(java(List.of("-XX:AOTCacheOutput=" + cache, "-XX:+BytecodeVerificationRemote")));
         command.addAll(List.of(
-                "train", "--data", data.toString(), "--port", Integer.toString(dev.parley.http.TestPorts.free(1))));
+                "train", "--data", data.toString(), "--port", Integer.toString(dev.parley.http.TestPorts.free(3))));
         Process training = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(DIRECTORY.resolve("training.log").toFile())
