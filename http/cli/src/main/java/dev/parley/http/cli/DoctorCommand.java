@@ -80,6 +80,7 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
 
     private List<Diagnosis> ofCluster() {
         JsonNode status = get("/v1/status").json();
+        endpoint.stayOnCurrentNode(terminal);
         List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
                 answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));

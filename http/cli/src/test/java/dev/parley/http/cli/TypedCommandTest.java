@@ -91,6 +91,19 @@ final class TypedCommandTest {
     }
 
     @Test
+    void aCommandAboutOneNodeDoesNotMoveToAnother() {
+        try (var other = new LocalNode()) {
+            String both = "--endpoint=" + node.url() + "," + other.url();
+            assertEquals(ExitCode.USAGE, run("members", "drain", "self", both));
+            assertEquals(ExitCode.OK, run("doctor", both), out::toString);
+
+            assertEquals(ExitCode.OK, run("members", "drain", "self"), said());
+            assertEquals(ExitCode.FAILED, run("doctor", both), out::toString);
+            assertTrue(out.toString(StandardCharsets.UTF_8).contains("is drained"), out::toString);
+        }
+    }
+
+    @Test
     void aHeaderArrivesInEveryAlphabet() {
         var url = NodeUrl.parse(node.url()).orElseThrow();
         new NodeRequest(List.of(url), "PUT", "/v1/kv/k", new byte[0], Map.of("Parley-Author", "Jürgen Ł"))

@@ -142,6 +142,11 @@ public final class Endpoint implements SharedJson {
                 .toList();
     }
 
+    /** Turns failover off, for a command whose further requests are about the node that has just answered. */
+    public void stayOnCurrentNode(Terminal terminal) {
+        url = NodeRequest.currentNode(nodes(terminal)).toString();
+    }
+
     public NodeAnswer get(Terminal terminal, String path) {
         return ask(terminal, "GET", path, new byte[0], Map.of());
     }

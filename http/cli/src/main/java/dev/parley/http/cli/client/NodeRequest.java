@@ -137,6 +137,12 @@ public record NodeRequest(
         return RequestTimeouts.onePass(answersWithin.minus(hold)).holding(hold);
     }
 
+    /** The node that served this process last, or the first node if none has been asked yet. */
+    static NodeUrl currentNode(List<NodeUrl> nodes) {
+        AtomicInteger index = CURRENT_NODES.get(nodes.stream().map(NodeUrl::uri).toList());
+        return nodes.get(index == null ? 0 : index.get());
+    }
+
     static Failover failover(List<NodeUrl> nodes, UrlConnectionTransport transport) {
         List<URI> uris = nodes.stream().map(NodeUrl::uri).toList();
         return new Failover(uris, transport, CURRENT_NODES.computeIfAbsent(uris, absent -> new AtomicInteger()));

@@ -2,6 +2,8 @@ package dev.parley.http.cli.cluster;
 
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import java.util.Map;
@@ -23,6 +25,11 @@ public final class DrainCommand extends AskingCommand {
 
     @Override
     public void run() {
+        if (id.equals("self") && endpoint.nodes(terminal).stream().distinct().count() > 1) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "self is ambiguous with several endpoints; give the node's id, or a single --endpoint");
+        }
         ask("POST", "/v1/members/" + Endpoint.encodeName(id) + ":drain", new byte[0], Map.of());
         print(Endpoint.JSON.createObjectNode().put("draining", id), "draining " + id);
     }
