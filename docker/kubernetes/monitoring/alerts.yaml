@@ -24,7 +24,7 @@ spec:
         - alert: ParleyNoFailureTolerated
           expr: parley_failures_tolerated == 0 and parley_voters > 1
           for: 5m
-          annotations: {summary: "The failure of one more voter stops all writes."}
+          annotations: {summary: "The failure of one more node can stop writes; parley doctor says why."}
         - alert: ParleyLogGrows
           # Half of log.bytes-max.
           expr: parley_log_live_bytes > 32 * 1024 * 1024

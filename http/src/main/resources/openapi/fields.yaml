@@ -545,6 +545,7 @@ schemas:
     log_bytes: The size of the untrimmed log, in bytes
     zookeeper: The node's connection to ZooKeeper
     voters: The voters of the embedded ensemble
+    log_full: True while the log has no room for the writes of clients
     peers_overridden: True if the stored voters take precedence over the configured peers
     uptime_seconds: How long the process has been running
     trim_held_by: The nodes for which the log is being kept, furthest behind first
@@ -628,7 +629,7 @@ schemas:
   VoterCount:
     total: The number of voters
     live: The number of voters that are up
-    failures_tolerated: How many more voters may fail before writes stop
+    failures_tolerated: How many more nodes may fail before the voters or the members lose their majority
     missing: The voters that are down
   Health:
     status: healthy, degraded if a member is not ready or a voter is down, or critical if this node cannot write

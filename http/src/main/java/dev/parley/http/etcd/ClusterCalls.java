@@ -15,7 +15,6 @@ import dev.parley.http.etcd.message.MoveLeaderRequest;
 import dev.parley.http.etcd.message.StatusResponse;
 import dev.parley.store.proof.RevisionTree;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.replica.ReplicaConfig;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leadership;
@@ -75,9 +74,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
 
     private List<AlarmType> alarms(Replica.Status status) {
         List<AlarmType> alarms = new ArrayList<>();
-        boolean isLogFull =
-                ReplicaConfig.isNearlyFull(status.logBytesLive(), node.facts().logBytesMax());
-        if (isLogFull || node.facts().diskShortage().isPresent()) {
+        if (node.facts().isLogFull(status) || node.facts().diskShortage().isPresent()) {
             alarms.add(AlarmType.NOSPACE);
         }
         if (!status.problem().isEmpty()) {

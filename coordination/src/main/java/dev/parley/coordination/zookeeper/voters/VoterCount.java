@@ -25,7 +25,7 @@ public record VoterCount(List<Seat> seats) {
         return seats.stream().filter(seat -> !seat.live()).map(Seat::node).toList();
     }
 
-    /** How many more voters may fail before writes stop. */
+    /** How many more voters may fail before ZooKeeper loses its majority. */
     public int failuresTolerated() {
         return Math.max(0, live() - majority());
     }

@@ -73,8 +73,8 @@ public final class Meters {
         voters(
                 facts,
                 "parley.failures.tolerated",
-                "voters that may still fail before writes stop",
-                VoterCount::failuresTolerated);
+                "nodes that may still fail before the voters or the members lose their majority",
+                count -> FailureTolerance.of(count, replica, facts));
         gauge("parley.watches", "watches of this node", () -> watches.list().size());
         gauge("parley.watch.lag.revisions", "of the watch that is most behind", () -> watchLag(replica, watches));
         gauge("parley.rollouts", "roll-outs of the configuration under way", () -> rollouts(replica, true));

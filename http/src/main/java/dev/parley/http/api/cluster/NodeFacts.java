@@ -1,5 +1,6 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.ReplicaConfig;
 import dev.parley.store.storage.DiskShortage;
 import java.time.Duration;
@@ -67,6 +68,11 @@ public interface NodeFacts {
     /** Untrimmed bytes at which the log is full, see {@link ReplicaConfig#isNearlyFull}. */
     default long logBytesMax() {
         return Long.MAX_VALUE;
+    }
+
+    /** Whether the log has grown so far that it has no room for the writes of clients. */
+    default boolean isLogFull(Replica.Status status) {
+        return ReplicaConfig.isNearlyFull(status.logBytesLive(), logBytesMax());
     }
 
     /**

@@ -120,11 +120,14 @@ public final class StatusResource implements Resource {
         json.name("applied_index").number(status.appliedIndex());
         json.name("revision").number(status.revision());
         json.name("log_bytes").number(status.logBytesLive());
+        if (facts.isLogFull(status)) {
+            json.name("log_full").bool(true);
+        }
         json.name("zookeeper").object();
         json.name("state").text(zookeeper.state()).name("mode").text(zookeeper.mode());
         facts.entryBytesMax().ifPresent(bytes -> json.name("entry_bytes_max").number(bytes));
         json.end();
-        facts.voters().count().ifPresent(voters -> VoterJson.write(json, voters));
+        facts.voters().count().ifPresent(voters -> VoterJson.write(json, voters, request.replica(), facts));
         if (facts.voters().overridesPeers()) {
             json.name("peers_overridden").bool(true);
         }

@@ -74,13 +74,16 @@ public final class SystemResource implements Resource {
         boolean well = nodes.values().stream().allMatch(MemberStates.READY::equals)
                 && voters.map(count -> count.missing().isEmpty()).orElse(true);
         Replica.Status own = request.replica().status();
-        String status = !own.accepting() ? "critical" : own.ready() && well ? "healthy" : "degraded";
+        boolean refusesWrites = !own.accepting()
+                || states.facts().isLogFull(own)
+                || states.facts().diskShortage().isPresent();
+        String status = refusesWrites ? "critical" : own.ready() && well ? "healthy" : "degraded";
         JsonWriter json = new JsonWriter(256);
         json.object().name("status").text(status).name("nodes").array();
         nodes.forEach((node, state) ->
                 json.object().name("id").text(node).name("state").text(state).end());
         json.endArray();
-        voters.ifPresent(count -> VoterJson.write(json, count));
+        voters.ifPresent(count -> VoterJson.write(json, count, request.replica(), states.facts()));
         json.name("last_check").text(Times.format(board.lookedAtMillis()));
         return Answer.json(200, json.end());
     }

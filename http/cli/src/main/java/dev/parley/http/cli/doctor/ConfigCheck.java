@@ -1,6 +1,7 @@
 package dev.parley.http.cli.doctor;
 
 import dev.parley.coordination.tls.NodeCertificates;
+import dev.parley.http.node.LocalAddress;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Units;
 import dev.parley.http.node.config.ZooKeeperPeer;
@@ -92,7 +93,9 @@ public final class ConfigCheck {
         } catch (IOException taken) {
             findings.add(Diagnosis.error(
                     "the node cannot listen at " + address + ", port " + port + ": " + taken.getMessage(),
-                    "if it runs already, this is as it should be; else choose another " + setting));
+                    LocalAddress.problem(address).isPresent()
+                            ? "give an address of this machine"
+                            : "if it runs already, this is as it should be; else choose another " + setting));
         }
     }
 
@@ -107,7 +110,9 @@ public final class ConfigCheck {
                 }
             } catch (NodeCertificates.Unusable unusable) {
                 findings.add(
-                        Diagnosis.error(String.valueOf(unusable.getMessage()), "parley cert create makes new ones"));
+                        Diagnosis.error(
+                                String.valueOf(unusable.getMessage()),
+                                "correct the file, its permissions or its password; to renew a certificate from parley cert create, run that command with the same --out"));
             }
         } else if (!config.isForThisMachine() && !config.http().allowPlaintext()) {
             findings.add(Diagnosis.warning(

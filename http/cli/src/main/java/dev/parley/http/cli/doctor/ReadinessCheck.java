@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 final class ReadinessCheck {
 
     private static final String RECOVER = "stop all nodes and run parley recover --new-log on the most advanced one";
+    private static final String REJOIN =
+            "If the other nodes serve, move this node's data directory aside, and start the node with its peers or with --join.";
 
     private ReadinessCheck() {}
 
-    static Diagnosis explain(String node, JsonNode ready, JsonNode status) {
+    static Diagnosis explain(String node, JsonNode ready, JsonNode status, boolean majorityIsRunning) {
         String problem = status.path("problem").asText();
         if (!problem.isEmpty()) {
             return Diagnosis.error(node + " serves nothing: " + problem, remedyFor(problem));
@@ -19,20 +21,40 @@ final class ReadinessCheck {
         }
         String zookeeper = status.path("zookeeper").path("state").asText();
         String waitingFor = status.path("waiting_for").asText();
+        // A node that waits for its first peers or for a free port has lost nothing.
+        boolean mayBeLost = waitingFor.isEmpty() || waitingFor.contains("no majority");
         if (!zookeeper.equals("connected")) {
             return Diagnosis.error(
                     node + " has no quorum: " + (waitingFor.isEmpty() ? "its ZooKeeper is " + zookeeper : waitingFor),
-                    "start the other nodes, or see whether they reach each other's ZooKeeper ports; if a majority is lost"
-                            + " for good, " + RECOVER);
+                    remedyForNoQuorum(status, mayBeLost, majorityIsRunning));
         }
         if (!waitingFor.isEmpty()) {
             return Diagnosis.error(
                     node + " cannot join its cluster: " + waitingFor,
-                    "correct that, and the node continues by itself; if ZooKeeper has lost its data, " + RECOVER);
+                    "correct that, and restart the node if you change its settings"
+                            + (waitingFor.contains(" is empty") ? "; if ZooKeeper has lost its data, " + RECOVER : ""));
+        }
+        if (ready.path("missing").valueStream().map(JsonNode::asText).anyMatch("gateway"::equals)) {
+            return Diagnosis.error(
+                    node + " is not ready: " + ready.path("detail").asText(),
+                    "use another node until this one has been restarted");
         }
         return Diagnosis.error(
                 node + " is not ready: " + ready.path("detail").asText("no reason is given"),
                 "its log says more; docs/operating/recovery.md has a section for each reason");
+    }
+
+    /** A recovery can lose writes, so it is not advised while the voters are known to run. */
+    private static String remedyForNoQuorum(JsonNode status, boolean mayBeLost, boolean majorityIsRunning) {
+        if (status.at("/zookeeper/mode").asText().equals("external") && !status.has("voters")) {
+            return "check that a majority of ZooKeeper's servers runs, and that this node reaches them at the addresses from zookeeper.connect or --join"
+                    + (mayBeLost ? "; if those servers are lost for good, see docs/operating/recovery.md" : "");
+        }
+        if (majorityIsRunning) {
+            return "enough nodes are running, so check that they reach each other's ZooKeeper ports, and that their disks have space";
+        }
+        return "start the other nodes, or see whether they reach each other's ZooKeeper ports"
+                + (mayBeLost ? "; if a majority is lost for good, " + RECOVER : "");
     }
 
     private static Diagnosis rebuild(String node, JsonNode rebuild) {
@@ -48,15 +70,16 @@ final class ReadinessCheck {
     }
 
     private static String remedyFor(String problem) {
-        return switch (problem) {
+        // A running node appends a detail to the code.
+        return switch (problem.split(":", 2)[0]) {
             case "log-behind-replica" ->
-                "ZooKeeper lacks the log of this node's tables. If the other nodes serve, start this one with an empty"
-                        + " directory. Otherwise check zookeeper.connect, bring ZooKeeper's data back, or " + RECOVER;
+                "ZooKeeper lacks the log of this node's tables. " + REJOIN
+                        + " Otherwise check zookeeper.connect, bring ZooKeeper's data back, or " + RECOVER;
             case "entry-of-newer-format" -> "start the version of Parley that the other nodes run";
             case "no-access" -> "ZooKeeper knows this cluster by another secret; give that one with --secret-file";
             case "entry-damaged", "segment-missing", "bad-root", "bad-name" ->
-                "the log in ZooKeeper is damaged. If the other nodes serve, start this one with an empty directory."
-                        + " Otherwise " + RECOVER;
+                "the log in ZooKeeper is damaged. " + REJOIN + " Otherwise " + RECOVER
+                        + "; if the command refuses the log, move zookeeper/ out of that node's directory first";
             default -> "keep its data and its log file, start it again, and report the fault if it comes back";
         };
     }

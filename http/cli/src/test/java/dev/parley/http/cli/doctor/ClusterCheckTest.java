@@ -1,10 +1,13 @@
 package dev.parley.http.cli.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.doctor.Diagnosis.Level;
 import java.io.IOException;
 import java.util.List;
@@ -14,7 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClusterCheckTest {
     private static final String READY = "{'ready':true}";
-    private static final String STATUS = "{'node':'n1','zookeeper':{'state':'connected'}}";
+    private static final String STATUS = "{'node':'n1','ready':true,'zookeeper':{'state':'connected'}}";
+    private static final String NO_QUORUM =
+            STATUS.replace("connected", "suspended").replace("true", "false");
     private static final String THREE =
             "{'members':[{'id':'n1','state':'ready'},{'id':'n2','state':'ready'},{'id':'n3','state':'ready'}]}";
     private static final String ENFORCED = "{'mode':'enforce'}";
@@ -31,7 +36,7 @@ final class ClusterCheckTest {
                         "n1 has no quorum: its ZooKeeper is suspended",
                         "start the other nodes, or see whether they reach each other's ZooKeeper ports; if a majority is lost for good,"
                                 + " stop all nodes and run parley recover --new-log on the most advanced one")),
-                troubles("{'detail':'no'}", STATUS.replace("connected", "suspended"), THREE, ENFORCED));
+                troubles("{'detail':'no'}", NO_QUORUM, "{}", ENFORCED));
         assertEquals(
                 "n1 refuses writes: 100 MiB are free in /data, and storage.reserve asks for 256 MiB",
                 troubles(
@@ -54,7 +59,7 @@ final class ClusterCheckTest {
         assertEquals(
                 "start it, or forget it: parley members remove n3",
                 found.getFirst().remedy());
-        assertEquals("n3 is away", found.getLast().what());
+        assertTrue(found.getFirst().what().startsWith("n3 is away, and the log grows"), found::toString);
     }
 
     @Test
@@ -80,7 +85,7 @@ final class ClusterCheckTest {
             'problem':'log-behind-replica'                          | log-behind-replica    | parley recover --new-log
             'problem':'entry-of-newer-format'                       | entry-of-newer-format | start the version
             'problem':'no-access'                                   | no-access             | --secret-file
-            'problem':'segment-missing'                             | segment-missing       | is damaged
+            'problem':'segment-missing: entry 7'                    | segment-missing       | is damaged
             'problem':'internal-error'                              | internal-error        | report the fault
             'waiting_for':'ZooKeeper is empty'                      | ZooKeeper is empty    | parley recover --new-log
             """)
@@ -93,15 +98,15 @@ final class ClusterCheckTest {
     }
 
     @Test
-    void damageThatWasRepairedAndALogThatCannotBeTrimmedAreWarnings() throws IOException {
+    void damageThatWasRepairedAndALogThatCannotBeTrimmedAreReported() throws IOException {
         String status = STATUS.replace("'node'", "'set_aside':['tables.damaged-1'],'node'");
         String members = "{'members':[{'id':'n1','state':'ready'},{'id':'n2','state':'away'}]}";
 
         assertEquals(
                 List.of(
                         "n1 has set damaged tables aside in tables.damaged-1",
-                        "only 1 of 2 members run, so the log is not trimmed, and writes stop when it is full",
-                        "n2 is away"),
+                        "n2 is away",
+                        "only 1 of 2 members run, so the configuration cannot be changed, and all writes stop when the log is full"),
                 troubles(READY, status, members, ENFORCED).stream()
                         .map(Diagnosis::what)
                         .toList());
@@ -131,6 +136,67 @@ final class ClusterCheckTest {
                         .getFirst()
                         .remedy());
         assertEquals(List.of(), IncidentCheck.of(json("{'ready':false}"), crashed, none));
+    }
+
+    /** Each letter stands for one of n1, n2, …: V is a voter and M is another member, in lower case if the node is down. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            VVV     | true  | false | 1 may fail                                | parley members
+            VVVm    | true  | false | members remove n4                         | may fail
+            VVVVVm  | true  | false | 1 may fail                                | replace
+            VVvmm   | true  | true  | only 2 of 5 members run                   | promote
+            VVv     | true  | false | replace n3 <new>                          | promote
+            VVvM    | true  | false | replace n3 n4 && parley members remove n3 | --join
+            VVVvvM  | true  | false | replace n5 <new>                          | replace n5 n6
+            VMM     | true  | false | promote n2                                | --join
+            Vvvm    | false | true  | recover --new-log                         | parley members
+            VVv     | false | true  | ZooKeeper ports                           | recover
+            VVV     | false | true  | enough nodes are running                  | may fail
+            """)
+    void theAdviceFitsTheState(String nodes, boolean hasQuorum, boolean fails, String expected, String unexpected)
+            throws IOException {
+        var status = (ObjectNode) json(hasQuorum ? STATUS : NO_QUORUM);
+        ArrayNode missing = status.putObject("voters")
+                .put("total", nodes.replaceAll("[Mm]", "").length())
+                .put("live", nodes.replaceAll("[^V]", "").length())
+                .putArray("missing");
+        ObjectNode listing = status.objectNode();
+        for (int number = 1; number <= nodes.length(); number++) {
+            char node = nodes.charAt(number - 1);
+            listing.withArray("members")
+                    .addObject()
+                    .put("id", "n" + number)
+                    .put("state", Character.isUpperCase(node) ? "ready" : "away")
+                    .put("voter", node == 'V' || node == 'v');
+            if (node == 'v') {
+                missing.add("n" + number);
+            }
+        }
+        List<Diagnosis> found = ClusterCheck.of(json(hasQuorum ? READY : "{}"), status, listing, json(ENFORCED));
+
+        assertEquals(fails, found.stream().anyMatch(finding -> finding.level() == Level.ERROR), found::toString);
+        assertTrue(found.toString().contains(expected), found::toString);
+        assertFalse(found.toString().contains(unexpected), found::toString);
+    }
+
+    @Test
+    void aFullLogIsAnErrorAlthoughTheNodeIsReady() throws IOException {
+        JsonNode status = json(STATUS.replace("'node'", "'log_full':true,'node'"));
+        Diagnosis first = ClusterCheck.of(json(READY), status, json(THREE), json(ENFORCED))
+                .getFirst();
+
+        assertEquals(Level.ERROR, first.level());
+        assertEquals("n1 refuses writes: the log is full", first.what());
+    }
+
+    @Test
+    void neitherANewNodeNorAnUnreachableExternalZooKeeperCallsForARecovery() throws IOException {
+        for (String status : List.of(
+                NO_QUORUM.replace("'node'", "'waiting_for':'at the first start every peer must be there','node'"),
+                NO_QUORUM.replace("'state'", "'mode':'external','state'"))) {
+            String remedy = troubles("{}", status, "{}", ENFORCED).getFirst().remedy();
+            assertFalse(remedy.contains("parley recover"), remedy);
+        }
     }
 
     private static List<Diagnosis> troubles(String ready, String status, String members, String access)

@@ -1,0 +1,171 @@
+package dev.parley.http.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.view.Members;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks the members and the voters, each of which must keep a majority. Removing, promoting and replacing a node are writes, so they are
+ * advised only while the node that was asked has a quorum.
+ */
+final class MemberCheck {
+    private final JsonNode status;
+    private final JsonNode voters;
+    private final boolean hasQuorum;
+    private final List<JsonNode> members;
+    private final List<String> running;
+    private final List<String> missingVoters;
+
+    /** The ready nodes that could take a vote. */
+    private final List<String> standbys;
+
+    /** @param listing the response to {@code GET /v1/members?all=true}, or a problem */
+    MemberCheck(JsonNode status, JsonNode listing) {
+        this.status = status;
+        this.voters = status.path("voters");
+        this.hasQuorum = status.path("ready").asBoolean();
+        this.members = listing.path("members").valueStream().toList();
+        this.running = members.stream()
+                .filter(MemberCheck::isRunning)
+                .map(MemberCheck::id)
+                .toList();
+        this.missingVoters =
+                voters.path("missing").valueStream().map(JsonNode::asText).toList();
+        this.standbys = members.stream()
+                .filter(member ->
+                        state(member).equals("ready") && !member.path("voter").asBoolean())
+                .map(MemberCheck::id)
+                .toList();
+    }
+
+    /** Whether so many nodes answer that a missing quorum must have another cause than lost machines. */
+    boolean majorityIsRunning() {
+        return voters.path("live").asInt() > voters.path("total").asInt() / 2
+                || members.size() > 1 && running.size() == members.size();
+    }
+
+    List<Diagnosis> findings() {
+        List<Diagnosis> findings = new ArrayList<>();
+        members.stream()
+                .filter(member -> !isRunning(member) && !missingVoters.contains(id(member)))
+                .forEach(member -> findings.add(absentMember(member)));
+        missingVoters.forEach(voter -> findings.add(missingVoter(voter)));
+        List<String> versions = members.stream()
+                .filter(member -> isRunning(member) && member.has("version"))
+                .map(member -> member.path("version").asText())
+                .distinct()
+                .sorted()
+                .toList();
+        if (versions.size() > 1) {
+            findings.add(Diagnosis.warning(
+                    "the nodes have different versions: " + String.join(", ", versions), "finish the upgrade"));
+        }
+        if (hasQuorum && !members.isEmpty()) {
+            findings.add(memberMajority());
+            // An external ensemble has no count, and a single node already has a warning.
+            if (voters.isObject() && (members.size() > 1 || !missingVoters.isEmpty())) {
+                findings.add(voterMajority());
+            }
+        }
+        return findings;
+    }
+
+    private Diagnosis absentMember(JsonNode member) {
+        String id = id(member);
+        if (state(member).equals("suspected")) {
+            // The node still has its session, so its removal would be refused.
+            return Diagnosis.warning(
+                    id + " does not answer the other nodes" + effectOnLog(id),
+                    "check that it runs, and that the other nodes reach "
+                            + member.path("url").asText());
+        }
+        return Diagnosis.warning(
+                id + " is away" + effectOnLog(id),
+                hasQuorum ? "start it, or forget it: parley members remove " + id : "start it");
+    }
+
+    private String effectOnLog(String id) {
+        boolean holdsLog =
+                status.path("trim_held_by").valueStream().map(JsonNode::asText).anyMatch(id::equals);
+        return holdsLog ? ", and the log grows because it keeps entries for that node" : "";
+    }
+
+    private Diagnosis missingVoter(String id) {
+        if (running.contains(id)) {
+            return Diagnosis.warning(
+                    "the voter " + id + " runs, but its ZooKeeper server does not serve",
+                    "wait until it has caught up; otherwise its log file says what keeps the server from joining");
+        }
+        String what = "the voter " + id + " is down" + effectOnLog(id);
+        if (!hasQuorum) {
+            return Diagnosis.warning(what, "start it");
+        }
+        // No two missing voters are offered the same successor.
+        int turn = missingVoters.indexOf(id);
+        String replacement = turn < standbys.size()
+                ? "run: parley members replace " + id + " " + standbys.get(turn)
+                : "add a node with --join and run: parley members replace " + id + " <new>";
+        boolean isMember = members.stream().map(MemberCheck::id).anyMatch(id::equals);
+        return Diagnosis.warning(
+                what, isMember ? "start it, or " + replacement + " && parley members remove " + id : replacement);
+    }
+
+    private int spareMembers() {
+        return running.size() - Members.storesToTrim(members.size());
+    }
+
+    private Diagnosis memberMajority() {
+        if (members.size() == 1) {
+            return Diagnosis.warning(
+                    "one node alone has no second copy of the data",
+                    "add two nodes with --join" + (voters.isObject() ? " and promote them" : "")
+                            + ", or make backups: parley backup");
+        }
+        if (spareMembers() > 0) {
+            return Diagnosis.ok(running.size() + " nodes are there");
+        }
+        String count = running.size() + " of " + members.size() + " members run";
+        String effect = "the configuration cannot be changed, and all writes stop when the log is full";
+        String remedy = running.size() == members.size()
+                ? "add a node with --join"
+                : "start or remove the missing members, as advised above";
+        return spareMembers() < 0
+                ? Diagnosis.error("only " + count + ", so " + effect, remedy)
+                : Diagnosis.warning(count + "; after one more failure, " + effect, remedy);
+    }
+
+    /** Does not use {@code failures_tolerated}, in which nodes of earlier releases count only the voters. */
+    private Diagnosis voterMajority() {
+        int total = voters.path("total").asInt();
+        int live = voters.path("live").asInt();
+        int spareVoters = live - (total / 2 + 1);
+        String count = live + " of " + total + " voters are up";
+        if (spareVoters <= 0) {
+            return Diagnosis.warning(count + ", and one more failure stops all writes", remedyForTooFewVoters());
+        }
+        int tolerated = Math.min(spareVoters, spareMembers());
+        return Diagnosis.ok(tolerated > 0 ? count + ", and " + tolerated + " may fail" : count);
+    }
+
+    private String remedyForTooFewVoters() {
+        if (!missingVoters.isEmpty()) {
+            return "start or replace the missing voters, as advised above";
+        }
+        return standbys.isEmpty()
+                ? "keep three or five voters; add a node with --join and run: parley members promote <new>"
+                : "keep three or five voters; to add one, run: parley members promote " + standbys.getFirst();
+    }
+
+    private static boolean isRunning(JsonNode member) {
+        return !List.of("away", "suspected").contains(state(member));
+    }
+
+    private static String state(JsonNode member) {
+        return member.path("state").asText("away");
+    }
+
+    private static String id(JsonNode member) {
+        return member.path("id").asText();
+    }
+}
