@@ -1,11 +1,13 @@
 package dev.parley.coordination.zookeeper.server;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.apache.jute.Record;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -24,8 +26,22 @@ final class ObservedDatabase extends ShortCommitLog {
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     private final Map<RequestId, Consumer<DataTree.ProcessTxnResult>> expected = new ConcurrentHashMap<>();
 
+    private volatile LongConsumer loadListener = zxid -> {};
+
     ObservedDatabase(FileTxnSnapLog storage) {
         super(storage);
+    }
+
+    /** @param listener is given the last zxid whenever the database has been read from the disk */
+    void onLoad(LongConsumer listener) {
+        loadListener = listener;
+    }
+
+    @Override
+    public long loadDataBase() throws IOException {
+        long zxid = super.loadDataBase();
+        loadListener.accept(zxid);
+        return zxid;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.server;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
+import org.apache.zookeeper.server.util.ZxidUtils;
 import org.jspecify.annotations.Nullable;
 
 /** This process' member of an ensemble, which may or may not vote. */
@@ -104,8 +106,27 @@ final class QuorumMember implements Server {
                     super.setZKDatabase(database);
                 }
             };
+            database.onLoad(zxid -> catchUpEpoch(made, ZxidUtils.getEpochFromZxid(zxid)));
             peer.set(made);
             return made;
+        }
+
+        /**
+         * A follower stores the leader's data first and the leader's epoch second, and ZooKeeper refuses to start after a kill between
+         * the two. Completing the step is safe, because a server with a transaction of an epoch has everything that precedes the epoch.
+         */
+        private void catchUpEpoch(QuorumPeer starting, long epochOfData) {
+            try {
+                boolean wasAccepted =
+                        epochOfData > 0 && epochOfData <= new ZooKeeperDirectory(config.dataDir()).acceptedEpoch();
+                if (wasAccepted && starting.getCurrentEpoch() < epochOfData) {
+                    starting.setCurrentEpoch(epochOfData);
+                }
+            } catch (FileNotFoundException noEpochStored) {
+                // ZooKeeper then takes the epoch from the data by itself.
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
         }
 
         private ServingMember member(ZooKeeperServer server, ReconfigurablePeer peer) {

@@ -7,13 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.security.sasl.SaslException;
+import org.apache.zookeeper.server.quorum.Election;
+import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.apache.zookeeper.server.quorum.flexible.QuorumVerifier;
 import org.apache.zookeeper.server.util.ZxidUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A ZooKeeper peer with dynamic reconfiguration. It differs from the stock peer in three ways.
+ * A ZooKeeper peer with dynamic reconfiguration. It differs from the stock peer in four ways.
  *
  * <p>It stores every proposed and every committed membership durably before it acts on it. A server that acknowledged a change and then
  * forgot it could help the former voters to elect a second leader.
@@ -23,11 +26,14 @@ import org.apache.zookeeper.server.util.ZxidUtils;
  *
  * <p>It can start without being a voter, and then follows the leader without being counted. ZooKeeper's observers cannot serve this
  * purpose: the leader refuses to promote an observer that the new majority needs, as the step from one voter to two does.
+ *
+ * <p>It uses {@link JointElection}, which also finds a leader after a change was interrupted.
  */
 class ReconfigurablePeer extends QuorumPeer {
 
     private final MembershipStore store;
     private final Object lock = new Object();
+    private volatile @Nullable QuorumCnxManager electionConnections;
 
     /** Empty until {@link #start}. Written under the lock. */
     private volatile Optional<Known> known = Optional.empty();
@@ -63,6 +69,22 @@ class ReconfigurablePeer extends QuorumPeer {
         stored.ifPresent(this::restore);
         known = Optional.of(new Known(stored.orElseGet(() -> Agreement.of(membershipOf(getQuorumVerifier())))));
         super.start();
+    }
+
+    /** ZooKeeper calls this again after each change of the voters, when it has shut down the previous election and its connections. */
+    @Override
+    protected Election createElectionAlgorithm(int type) {
+        QuorumCnxManager connections = createCnxnManager();
+        electionConnections = connections;
+        connections.listener.start();
+        var election = new JointElection(this, connections);
+        election.start();
+        return election;
+    }
+
+    @Override
+    public @Nullable QuorumCnxManager getQuorumCnxManager() {
+        return electionConnections;
     }
 
     private void restore(Agreement state) {
