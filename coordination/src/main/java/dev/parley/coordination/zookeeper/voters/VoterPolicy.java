@@ -18,7 +18,7 @@ public final class VoterPolicy {
     private final int wanted;
     private final Duration replaceAfter;
 
-    /** When each missing voter was first seen missing, oldest first. */
+    /** When each missing voter or former voter was first seen missing, oldest first. */
     private final Map<String, Long> missingSinceNanos = new LinkedHashMap<>();
 
     /** Nodes whose promotion has failed, the latest last. They are tried again when no other node is left. */
@@ -29,9 +29,13 @@ public final class VoterPolicy {
         this.replaceAfter = replaceAfter;
     }
 
-    public Optional<VoterChange> next(VoterCount voters, Set<String> liveNodes, long nowNanos) {
-        missingSinceNanos.keySet().retainAll(voters.missing());
-        voters.missing().forEach(node -> missingSinceNanos.putIfAbsent(node, nowNanos));
+    /** @param absentFormerVoters members that are down and have lost their vote; see {@link #isOverdue} */
+    public Optional<VoterChange> next(
+            VoterCount voters, Set<String> liveNodes, List<String> absentFormerVoters, long nowNanos) {
+        List<String> absent = new ArrayList<>(voters.missing());
+        absent.addAll(absentFormerVoters);
+        missingSinceNanos.keySet().retainAll(absent);
+        absent.forEach(node -> missingSinceNanos.putIfAbsent(node, nowNanos));
         failed.retainAll(liveNodes);
         List<String> candidates = liveNodes.stream()
                 .filter(node -> voters.seatOf(node).isEmpty())
@@ -40,9 +44,9 @@ public final class VoterPolicy {
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
-        for (Map.Entry<String, Long> missing : missingSinceNanos.entrySet()) {
-            if (nowNanos - missing.getValue() >= replaceAfter.toNanos()) {
-                return Optional.of(VoterChange.replace(missing.getKey(), candidates.getFirst()));
+        for (String missing : missingSinceNanos.keySet()) {
+            if (voters.seatOf(missing).isPresent() && isOverdue(missing, nowNanos)) {
+                return Optional.of(VoterChange.replace(missing, candidates.getFirst()));
             }
         }
         // An even number of voters needs more of them alive and survives no more failures, so an odd number only grows
@@ -51,6 +55,12 @@ public final class VoterPolicy {
         return voters.total() < wanted && candidates.size() >= candidatesNeeded
                 ? Optional.of(VoterChange.promote(candidates.getFirst()))
                 : Optional.empty();
+    }
+
+    /** Whether the calls of {@link #next} have found the node missing for so long that the cluster gives it up. */
+    public boolean isOverdue(String node, long nowNanos) {
+        Long since = missingSinceNanos.get(node);
+        return since != null && nowNanos - since >= replaceAfter.toNanos();
     }
 
     /** Prefers other nodes from now on. */

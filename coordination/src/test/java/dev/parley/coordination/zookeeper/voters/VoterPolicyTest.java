@@ -3,8 +3,11 @@ package dev.parley.coordination.zookeeper.voters;
 import static dev.parley.coordination.zookeeper.voters.EnsembleViewTest.nodes;
 import static dev.parley.coordination.zookeeper.voters.EnsembleViewTest.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,19 @@ final class VoterPolicyTest {
     }
 
     @Test
+    void aFormerVoterIsGivenUpButNotReplacedAgain() {
+        VoterCount voters = view(3, 3).count(nodes(4), 0);
+        long later = Duration.ofMinutes(10).toNanos();
+        assertEquals(Optional.empty(), policy.next(voters, nodes(4), List.of("old"), 0));
+        assertFalse(policy.isOverdue("old", later - 1));
+        assertEquals(Optional.empty(), policy.next(voters, nodes(4), List.of("old"), later));
+        assertTrue(policy.isOverdue("old", later));
+
+        policy.next(voters, nodes(4), List.of(), later);
+        assertFalse(policy.isOverdue("old", later));
+    }
+
+    @Test
     void candidatesThatFailTakeTurns() {
         policy.promotionFailed("n3");
         assertEquals(Optional.of(VoterChange.promote("n4")), next(2, nodes(4), 0));
@@ -49,6 +65,7 @@ final class VoterPolicyTest {
         return policy.next(
                 view(voters, voters).count(live, 0),
                 live,
+                List.of(),
                 Duration.ofMinutes(minute).toNanos());
     }
 }

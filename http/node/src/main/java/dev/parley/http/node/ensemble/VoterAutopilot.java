@@ -7,6 +7,8 @@ import dev.parley.http.api.cluster.Voters;
 import dev.parley.http.api.cluster.Voters.ChangeResult;
 import dev.parley.http.node.config.VoterSettings;
 import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.command.MemberCommand;
+import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ClusterState;
 import java.time.Duration;
@@ -44,10 +46,28 @@ public final class VoterAutopilot {
             if (count.isEmpty()) {
                 policy.reset();
             }
-            boolean failed = count.flatMap(known -> policy.next(known, voters.liveNodes(), nanos.getAsLong()))
+            boolean failed = count.flatMap(known ->
+                            policy.next(known, voters.liveNodes(), voters.absentFormerVoters(), nanos.getAsLong()))
                     .filter(change -> !request(change))
                     .isPresent();
+            removeLostMembers();
             delay = failed ? RETRY_DELAY : ROUND_INTERVAL;
+        }
+    }
+
+    /**
+     * A replaced node that stayed a member would count against the majority that changes the configuration and trims the log. If the node
+     * returns, it registers again. A removal that fails is repeated in the next round.
+     */
+    private void removeLostMembers() {
+        for (String node : voters.absentFormerVoters()) {
+            if (policy.isOverdue(node, nanos.getAsLong())) {
+                replica.submit(
+                        Submission.of(new MemberCommand.RemoveMember(node)), ROUND_INTERVAL, result -> LOG.atInfo()
+                                .addKeyValue("member", node)
+                                .addKeyValue("result", result)
+                                .log("cluster.voters has requested the removal of a former voter that stays down"));
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.view.Members;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -77,6 +78,25 @@ public final class VoterService implements Voters {
         Set<String> live = new HashSet<>(alive.get());
         live.removeAll(suspected.get());
         return live;
+    }
+
+    /** The members without a session whose ZooKeeper server has no vote. */
+    List<String> absentFormerVoters() {
+        List<String> absent = view().stream()
+                .flatMap(view -> view.servers().stream()
+                        .filter(server -> !view.membership().ids().contains(server.id())))
+                .map(ServerRecord::node)
+                .filter(node -> !alive.get().contains(node))
+                .toList();
+        return replica.view()
+                .map(newest -> {
+                    try (newest) {
+                        return absent.stream()
+                                .filter(node -> Members.find(newest, node).isPresent())
+                                .toList();
+                    }
+                })
+                .orElse(List.of());
     }
 
     private long liveOlderNodes(EnsembleView view, Set<String> live) {
