@@ -6,8 +6,10 @@ import dev.parley.http.cli.console.PlainFlags;
 import dev.parley.http.cli.console.ServiceStart;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.node.ClusterLookup;
+import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
+import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.runtime.StartFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +115,11 @@ final class NodeCommand implements Runnable {
         found.put(Setting.CLUSTER_ID, cluster.cluster());
         found.put(Setting.ZOOKEEPER_CONNECT, cluster.connect());
         found.put(Setting.CLUSTER_MAY_BEGIN, "false");
-        return NodeConfig.from(flags.sources(found, terminal.environment()));
+        ConfigSources sources = flags.sources(found, terminal.environment());
+        if (config.zookeeper() instanceof ZooKeeperSettings.External configured) {
+            sources.flag(Setting.ZOOKEEPER_CONNECT.key(), cluster.connectWith(configured));
+        }
+        return NodeConfig.from(sources);
     }
 
     private Path usualSecret() {

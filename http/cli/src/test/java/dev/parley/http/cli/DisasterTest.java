@@ -121,6 +121,10 @@ final class DisasterTest {
 
         assertThrows(RestartRequired.class, () -> awaitReady(2));
         start(2, peers(2));
+        awaitReady(2);
+        // The peer has copied the data, and restarts before it has asked for its vote.
+        start(2, peers(2));
+        awaitReady(2);
         restore(3);
         assertRefused(3, peers(3), "still runs with other data");
         Map<String, String> empty = new HashMap<>(peers(3));

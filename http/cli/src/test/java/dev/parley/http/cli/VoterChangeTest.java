@@ -14,7 +14,9 @@ import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Ports;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,7 +97,7 @@ final class VoterChangeTest {
     }
 
     @Test
-    void aLostVoterIsReplacedByANodeWithAnotherAddress() throws InterruptedException {
+    void aLostVoterIsReplacedByANodeWithAnotherAddress() throws InterruptedException, IOException {
         IntStream.rangeClosed(1, 3).forEach(this::found);
         IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
         join(4, 1);
@@ -124,6 +126,13 @@ final class VoterChangeTest {
         awaitVoters(5, "n2", "n4");
         change(5, "n3:promote");
         awaitVoters(5, "n2", "n3", "n4");
+
+        // A founder loses its disk, and returns without the list that has its ports.
+        nodes.remove(2).close();
+        awaitMissing(5, "n2");
+        Files.move(directory.resolve("n2"), directory.resolve("lost"));
+        join(2, 4);
+        awaitVoters(2, "n2", "n3", "n4");
         stopWriter();
         assertNothingLost(4);
     }
@@ -142,6 +151,11 @@ final class VoterChangeTest {
         nodes.remove(1).close();
         join(4, 2);
         awaitVoters(4, "n2", "n3", "n4");
+        ParleyProcess.await("the removal of n1", () -> {
+            JsonNode health = json(4, "/v1/health");
+            return health.path("nodes").size() == 3
+                    && health.at("/voters/failures_tolerated").asInt() == 1;
+        });
         stopWriter();
         assertNothingLost(4);
     }
@@ -255,7 +269,8 @@ final class VoterChangeTest {
 
     private String peer(int node) {
         Ports ports = Ports.derivedFrom(httpPort(node));
-        return new ZooKeeperPeer(node, "127.0.0.1", ports.quorum(), ports.election(), ports.client(), httpPort(node))
+        // Two ports are swapped, so that they differ from those that a joined node derives.
+        return new ZooKeeperPeer(node, "127.0.0.1", ports.election(), ports.quorum(), ports.client(), httpPort(node))
                 .toString();
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.NodeCertificates;
+import dev.parley.coordination.zookeeper.server.Membership;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
@@ -107,7 +108,8 @@ final class KubernetesTest {
         NodeConfig joined = config(start(base, 4));
         assertEquals(5, joined.voters().orElseThrow().wanted());
         assertEquals(joined.voters(), config(start(base, 0)).voters());
-        var server = EnsembleGuard.settingsOfJoined(joined, 5).self();
+        var server = EnsembleGuard.settingsOfJoined(joined, 5, new Membership(Membership.FOUNDING, List.of()))
+                .self();
         assertEquals("parley-4.parley-members", server.host());
         List<String> declared =
                 named("parley-members", of("Service", base)).content().findValuesAsText("port");

@@ -5,6 +5,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Units;
+import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.runtime.CertificateWatch;
 import dev.parley.http.node.runtime.StartFailure;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +31,19 @@ public final class ClusterLookup {
     private ClusterLookup() {}
 
     /** @param connect where ZooKeeper is */
-    public record Answer(String cluster, String connect) {}
+    public record Answer(String cluster, String connect) {
+        /**
+         * Returns the connect string for a node that also has {@code zookeeper.connect}. The servers in that setting may all have been
+         * replaced, but they may also be the only addresses that work from this node's network, so the node uses both lists.
+         */
+        public String connectWith(ZooKeeperSettings.External configured) {
+            String hosts = connect.split("/", 2)[0];
+            return Stream.of((hosts + "," + configured.hosts()).split(",", -1))
+                            .distinct()
+                            .collect(Collectors.joining(","))
+                    + configured.path().orElse(connect.substring(hosts.length()));
+        }
+    }
 
     /**
      * How long to go on.

@@ -42,8 +42,8 @@ final class NodeServer implements OwnServer, AutoCloseable {
     }
 
     @Override
-    public ServerRecord describe(int serverId) {
-        return describe(setup.cluster().with(EnsembleGuard.settingsOfJoined(setup.config(), serverId)));
+    public ServerRecord describe(int serverId, Membership voters) {
+        return describe(setup.cluster().with(EnsembleGuard.settingsOfJoined(setup.config(), serverId, voters)));
     }
 
     private ServerRecord describe(ClusterAccess access) {
@@ -52,7 +52,7 @@ final class NodeServer implements OwnServer, AutoCloseable {
 
     @Override
     public synchronized void start(int serverId, Membership voters) {
-        ZooKeeperSettings.Embedded settings = EnsembleGuard.settingsOfJoined(setup.config(), serverId);
+        ZooKeeperSettings.Embedded settings = EnsembleGuard.settingsOfJoined(setup.config(), serverId, voters);
         ZooKeeperPeer self = settings.self();
         LocalAddress.problem(self.host()).ifPresent(problem -> {
             throw new StartFailure(problem + "; the server listens at the host of http.advertise-url");

@@ -82,7 +82,11 @@ final class ReplicaAssembly {
             GossipParts gossip,
             Consumer<String> end) {
         OpenTables tables = openTables(progress);
-        boolean beganEmpty = tables.store().log().isEmpty();
+        if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
+                && !embedded.others().isEmpty()) {
+            new PeerPromotion(setup.config().dataDirectory(), setup.self().node(), embedded, voters, runtime.replica())
+                    .start(tables.store().log().isEmpty(), runtime.stop());
+        }
         var join = new ClusterJoin(setup, runtime, progress, server, voters, storeFiles);
         var ensembleStart = new EnsembleStart(setup, runtime, tables, progress, server);
         var discovery = new LogDiscovery(setup, runtime, tables, progress);
@@ -94,12 +98,6 @@ final class ReplicaAssembly {
         });
         Thread.ofVirtual().name("history-guard").start(() -> tables.history()
                 .watch(() -> runtime.replica().status().ready(), end, runtime.stop()));
-        if (beganEmpty
-                && setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
-                && !embedded.others().isEmpty()) {
-            var promotion = new PeerPromotion(setup.self().node(), embedded, voters, runtime.replica());
-            Thread.ofVirtual().name("peer-promotion").start(() -> promotion.run(runtime.stop()));
-        }
     }
 
     private OpenTables openTables(JoinProgress progress) {

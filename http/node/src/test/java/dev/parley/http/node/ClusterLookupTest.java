@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.node.ClusterLookup.Patience;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.runtime.StartFailure;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -87,5 +88,15 @@ final class ClusterLookupTest {
         String why = assertThrows(StartFailure.class, () -> ask(Duration.ofSeconds(10), Duration.ofMillis(200)))
                 .getMessage();
         assertTrue(why.startsWith("no node answers at " + url), why);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"gone:1 | a:1,b:1,gone:1/parley", "b:1,a:1 | a:1,b:1/parley", "nat:1/own | a:1,b:1,nat:1/own"})
+    void configuredServersDoNotHideTheCurrentOnes(String configured, String expected) {
+        var settings = (ZooKeeperSettings.External)
+                ZooKeeperSettings.from(new ConfigSources().flag("zookeeper.connect", configured));
+        assertEquals(expected, new ClusterLookup.Answer("c", "a:1,b:1/parley").connectWith(settings));
     }
 }

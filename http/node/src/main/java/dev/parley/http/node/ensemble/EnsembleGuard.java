@@ -42,18 +42,26 @@ public final class EnsembleGuard {
 
     /** Returns the settings of the server that a joined node has been running since its promotion, if any. Only reads. */
     public Optional<Embedded> serverOfJoined(NodeConfig config) {
-        return stored().filter(ensemble ->
-                        ensemble.membership().isPresent() && identity.newLog().isEmpty())
-                .map(ensemble -> settingsOfJoined(config, ensemble.serverId()))
+        return stored().filter(ensemble -> identity.newLog().isEmpty())
+                .flatMap(ensemble -> ensemble.membership()
+                        .map(known -> settingsOfJoined(config, ensemble.serverId(), known.committed())))
                 .map(settings -> override(settings).orElse(settings));
     }
 
-    /** A joined node has no settings for a server, so they are derived from those of its HTTP port. */
-    public static Embedded settingsOfJoined(NodeConfig config, int serverId) {
+    /**
+     * A joined node has no settings for a server, so they are derived from those of its HTTP port. If the server is already a voter on
+     * this host, it keeps the ports at which the other voters expect it.
+     */
+    public static Embedded settingsOfJoined(NodeConfig config, int serverId, Membership voters) {
         HttpSettings http = config.http();
         Ports ports = Ports.derivedFrom(http.port());
         String host = URI.create(http.advertiseUrl()).getHost();
-        var self = new ZooKeeperPeer(serverId, host, ports.quorum(), ports.election(), ports.client(), http.port());
+        EmbeddedConfig.Peer seat = voters.voters().stream()
+                .filter(voter -> voter.id() == serverId && voter.host().equals(host))
+                .findFirst()
+                .orElseGet(() -> new EmbeddedConfig.Peer(serverId, host, ports.quorum(), ports.election()));
+        var self =
+                new ZooKeeperPeer(serverId, host, seat.quorumPort(), seat.electionPort(), ports.client(), http.port());
         return new Embedded(
                 serverId,
                 List.of(self),

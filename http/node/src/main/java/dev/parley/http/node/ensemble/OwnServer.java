@@ -12,8 +12,8 @@ public interface OwnServer {
 
     record Running(Ensemble.Embedded ensemble, ServerRecord description) {}
 
-    /** The server that {@link #start} would start. */
-    ServerRecord describe(int serverId);
+    /** The server that {@link #start} would start for these voters. */
+    ServerRecord describe(int serverId, Membership voters);
 
     /**
      * Starts an empty server that copies the data of these voters.

@@ -66,16 +66,16 @@ final class ServerKeeper {
         return written;
     }
 
-    /** A voter that has lost its disk resumes its seat, if it has the same name and address. A promoted node takes a new server id. */
+    /** A voter that has lost its disk resumes its seat, if it has the same name and host. A promoted node takes a new server id. */
     private Optional<ServerRecord> claim(EnsembleView view) throws IOException {
         Optional<ServerRecord> seat = view.serverOf(node)
-                .map(former -> server.describe(former.id()))
+                .map(former -> server.describe(former.id(), view.membership()))
                 .filter(own -> view.membership().hasChanged()
                         && view.membership().voters().contains(own.peer()));
         if (seat.isPresent() || !isPromoted(view)) {
             return seat;
         }
-        Optional<ServerRecord> fresh = view.nextServerId().map(server::describe);
+        Optional<ServerRecord> fresh = view.nextServerId().map(id -> server.describe(id, view.membership()));
         return fresh.isPresent() && registry.register(fresh.get().with(false, "")) ? fresh : Optional.empty();
     }
 
