@@ -6,6 +6,7 @@ import { Decimal, sameJson } from '../../../lib/json.js';
 import { holdsSecret } from '../sealed.js';
 import { FileFault, unsupported } from './faults.js';
 import { bySetting, flatten, keyOf, nameOf, pathsAbove, settingOf } from './paths.js';
+import { JSON_NUMBER, resolvePlain } from './scalars.js';
 
 const isEmptyObject = (value) => value instanceof Map && !value.size;
 const isFilledObject = (value) => value instanceof Map && value.size > 0;
@@ -59,14 +60,25 @@ function inStoredSpelling(fileValues, stored, untyped) {
     if (isAmbiguous) throw unsupported(null, `${path} where the layer has it in another form`);
     const target = isElement ? path : storedPath;
     const former = stored.get(target);
+    const model = former ?? [...present].find(([other]) => nameOf(other) === nameOf(path).replace(/\[\d+]/g, '[0]'))?.[1];
+    const typed = untyped ? withTypeOf(model, value) : value;
     wanted.delete(path);
-    wanted.set(target, former !== undefined && (untyped ? textOf(former) === value : sameJson(former, value)) ? former : value);
+    wanted.set(target, former !== undefined && (untyped ? textOf(former) === value : sameJson(former, value)) ? former : typed);
     if (target !== path) moved.push(target);
   }
   const folders = new Set([...wanted.keys(), ...fileValues.keys()].flatMap(pathsAbove));
   const blocked = moved.find((path) => folders.has(path) || pathsAbove(path).some((other) => wanted.has(other) || fileValues.has(other)));
   if (blocked !== undefined) throw unsupported(null, `${nameOf(blocked)} where the layer has it in another form`);
   return wanted;
+}
+
+/** A text that spells a value of the stored type keeps that type. */
+function withTypeOf(former, text) {
+  const [, word = ''] = /^[\0- ]*([^\0- ]+)[\0- ]*$/.exec(text) ?? [];
+  if (typeof former === 'boolean' && /^(?:true|false)$/i.test(word)) return word.toLowerCase() === 'true';
+  if (!(former instanceof Decimal) || !JSON_NUMBER.test(word)) return text;
+  const { value } = resolvePlain(word, null);
+  return sameJson(former, value) ? former : value;
 }
 
 /** A scalar or an empty object as a properties file has it. */

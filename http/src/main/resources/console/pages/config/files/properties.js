@@ -32,6 +32,7 @@ export function readProperties(text, warn) {
       if (inComment) warn(line, `${part[0]}--- does not start a document, because a comment is next to it.`);
       else documents.push({ line, value: new Map() });
     }
+    if (/^[#!]/.test(part) && isContinued(part) && /^[^#!]/.test(unindented(lines[index + 1]))) warn(line + 1, 'This line is read as a property, because the backslash above does not continue a comment.');
     if (/^(?:[#!]|$)/.test(part)) continue;
     if (part === '\\') throw unsupported(line, 'a line that consists of a backslash');
     let logical = '';

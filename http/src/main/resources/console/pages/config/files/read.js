@@ -7,11 +7,12 @@ import { bySetting, flatten, nameOf, pathsAbove, settingOf } from './paths.js';
 import { readProperties } from './properties.js';
 
 export const BYTES_MAX = 8 << 20;
+const LINES_MAX = 250_000;
 
 /** Spring also accepts onProfile and on_profile. */
 const relaxed = (path) => settingOf(path).toLowerCase().replace(/[-_]/g, '');
 
-const READERS = new Map([['yml', readYamlFile], ['yaml', readYamlFile], ['json', readJson], ['properties', readProperties]]);
+const READERS = new Map([['yml', readYamlFile], ['yaml', readYamlFile], ['json', readJson], ['jsonc', readJson], ['properties', readProperties]]);
 
 /**
  * @param destination { to }, a prefix for the whole file, or { profiles }, the suffixes of its name that count as profiles
@@ -22,14 +23,19 @@ const READERS = new Map([['yml', readYamlFile], ['yaml', readYamlFile], ['json',
 export async function readFile(name, bytes, { to = null, profiles = [] }) {
   const [, stem, extension = ''] = /^(.*?)(?:\.([^.]*))?$/s.exec(name);
   const format = extension.toLowerCase();
-  if (!READERS.has(format)) throw new FileFault(null, 'The console reads files that end in .yml, .yaml, .json or .properties. For TOML and env files, use parley config apply');
+  if (!READERS.has(format)) throw new FileFault(null, 'The console reads files that end in .yml, .yaml, .json, .jsonc or .properties. For TOML and env files, use parley config apply');
   if (bytes.length > BYTES_MAX) throw new FileFault(null, `The file is larger than ${BYTES_MAX >> 20} MiB`);
+  const isJson = READERS.get(format) === readJson;
+  if (to === null && isJson && /\.schema$/i.test(stem)) throw unsupported(null, 'the schema of an application');
+  const text = decode(bytes, format);
+  if (text.split('\n', LINES_MAX + 2).length > LINES_MAX + 1) throw new FileFault(null, `The file has more than ${LINES_MAX} lines`);
   const warnings = [];
   const warn = (line, sentence) => warnings.push(line ? `Line ${line}: ${sentence}` : sentence);
-  const parsed = await READERS.get(format)(decode(bytes, format), warn);
-  const documents = parsed.map(({ line, value }) => documentOf(line, value, format !== 'json', warn));
+  const parsed = await READERS.get(format)(text, warn);
+  const documents = parsed.map(({ line, value }) => documentOf(line, value, !isJson, warn));
 
   const placement = to === null ? byFileName(stem, profiles, warn) : belowPrefix(to, warn);
+  if (to === null && placement.own.endsWith(`/${BASE}/`)) checkOrder(documents, warn);
   // Within a layer, a later document replaces the settings of an earlier one.
   const settings = new Map([[placement.own, new Map()]]);
   for (const document of documents) {
@@ -59,10 +65,18 @@ async function readYamlFile(text, warn) {
   return (await import('./yaml.js')).readYaml(text, warn);
 }
 
-function readJson(text) {
+/** Blanks out comments and trailing commas, so that the lines keep their numbers. */
+function strictJson(source) {
+  const text = source.replace(/"[^"\\]*(?:\\.[^"\\]*)*"?|(\/\/[^\r\n]*|\/\*.*?\*\/)|\/\*.*/gs, (token, comment) => (comment ? comment.replace(/[^\n]/g, ' ') : token));
+  return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"?|[[{]\s*,|,(?=\s*[\]}])/gs, (token) => (token === ',' ? ' ' : token));
+}
+
+function readJson(source) {
+  const text = strictJson(source);
   if (!text.trim()) return [];
   const fault = jsonFault(text);
-  if (fault) throw new FileFault(fault.line, fault.message);
+  // Browsers quote the text around an unexpected token, which may be a password.
+  if (fault) throw new FileFault(fault.line, /"|token/.test(fault.message) ? 'Expected a JSON value; text needs double quotes' : fault.message);
   let depth = 0;
   for (const [token] of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]/g)) {
     if (token.length === 1) depth += '[{'.includes(token) ? 1 : -1;
@@ -73,27 +87,56 @@ function readJson(text) {
   return [{ line: 1, value }];
 }
 
-/** @returns { line, values, profiles }, with the profiles that spring.config.activate.on-profile lists, and the values without that key */
+/** @returns { line, values, profiles, isLegacy }: the values without the condition, its profiles, and whether it is spring.profiles */
 function documentOf(line, tree, selectsProfiles, warn) {
   const values = new Map();
   const profiles = new Set();
+  const conditions = new Set();
   for (const [path, value] of flatten(tree, '')) {
     const setting = selectsProfiles && relaxed(path);
     const json = toJson(value);
     if (setting === 'spring.config.activate.oncloudplatform') throw unsupported(line, `documents with ${nameOf(path)}`);
-    if (setting === 'spring.profiles' && value !== null) throw new FileFault(line, 'spring.profiles is obsolete; write spring.config.activate.on-profile instead');
+    if (setting === 'spring.config.import' && value !== null) {
+      const locations = [value].flat().join(',').split(',');
+      if (!locations.every((location) => /^\s*(?:optional:)?(?!optional:)[\w-]+:/.test(location))) throw unsupported(line, 'the files that spring.config.import names');
+      warn(line, 'spring.config.import is stored but not followed.');
+    }
     if (/(?<!\\)(?:\\\\)*\\ud[89a-f]/.test(JSON.stringify(path) + json)) throw new FileFault(null, `${path} contains half of a surrogate pair, which is not a Unicode character`);
     if (json.includes('"{cipher}')) warn(null, `${path} is encrypted for Spring Cloud Config, and Parley serves it without decrypting it.`);
-    if (setting === 'spring.config.activate.onprofile') profilesIn(value, line).forEach((profile) => profiles.add(profile));
-    else values.set(path, value);
+    if (json.includes('"ENC[AES256_GCM,')) warn(null, `${path} is encrypted with sops, and Parley does not decrypt it.`);
+    if (setting === 'spring.config.activate.onprofile' || (setting === 'spring.profiles' && value !== null)) {
+      conditions.add(setting);
+      profilesIn(value, line).forEach((profile) => profiles.add(profile));
+    } else values.set(path, value);
   }
-  return { line, values, profiles: [...profiles] };
+  if (conditions.size > 1) throw new FileFault(line, 'A document has both spring.profiles and spring.config.activate.on-profile; remove one');
+  return { line, values, profiles: [...profiles], isLegacy: conditions.has('spring.profiles') };
+}
+
+/** Spring lets the last active document win, whereas layers rank by profile. The command line reconciles the two orders. */
+function checkOrder(documents, warn) {
+  const conditional = new Map();
+  let hasWarned = false;
+  for (const { line, values, profiles, isLegacy } of documents) {
+    for (const [setting, members] of bySetting(values)) {
+      const earlier = conditional.get(setting);
+      const json = toJson([...members.values()]);
+      if (earlier && !earlier.isLegacy && !profiles.length) throw unsupported(line, `a document that overrides ${setting} of an earlier document for a profile`);
+      if (!profiles.length) continue;
+      if (earlier && earlier.isLegacy !== isLegacy) throw unsupported(line, 'files that mix spring.profiles with spring.config.activate.on-profile');
+      if (earlier && !isLegacy && !hasWarned && earlier.json !== json && !profiles.includes(earlier.profile)) {
+        warn(line, `The documents for ${earlier.profile} and ${profiles[0]} both set ${setting}. A program that activates several profiles must name them in the order of their documents.`);
+        hasWarned = true;
+      }
+      conditional.set(setting, { profile: profiles[0], json, isLegacy });
+    }
+  }
 }
 
 function profilesIn(value, line) {
   const texts = (Array.isArray(value) && value.length ? value : [value]).map((item) => (item instanceof Decimal ? item.text : item));
-  const profiles = texts.flatMap((text) => (typeof text === 'string' ? text.split(',') : [''])).map((profile) => profile.replace(/^ +| +$/g, ''));
-  if (!profiles.every(isProfile)) throw new FileFault(line, `spring.config.activate.on-profile must list names of profiles, without expressions such as !prod, but is ${toJson(value)}`);
+  const profiles = texts.flatMap((text) => (typeof text === 'string' ? text.split(/[,|]/) : [''])).map((profile) => profile.replace(/^[ ()]+|[ ()]+$/g, ''));
+  if (!profiles.every(isProfile)) throw new FileFault(line, `The condition ${toJson(value)} cannot be stored in a layer; list the profiles to which the document applies, or use parley config apply --skip-documents`);
   return profiles;
 }
 
@@ -109,10 +152,10 @@ function belowPrefix(prefix, warn) {
 
 /** The longest suffix that is a listed profile wins. Without one, the whole name is the application. */
 function byFileName(stem, listed, warn) {
-  const [suffix] = listed.filter((profile) => stem.endsWith(`-${profile}`)).sort((a, b) => b.length - a.length);
+  const [suffix] = listed.filter((profile) => stem.endsWith(`-${profile}`) || stem.endsWith(`.${profile}`)).sort((a, b) => b.length - a.length);
   const [app, profile] = suffix ? [stem.slice(0, -suffix.length - 1), suffix] : [stem, BASE];
   if (!isName(app) || !isProfile(profile)) throw new FileFault(null, 'The file name must begin with the name of an application; rename the file, or choose one prefix as its destination');
-  if (app.includes('-') && (!suffix || app.startsWith(`${SHARED}-`))) warn(null, `The file is read as the application ${app}. If its name ends in a profile, cancel and list that profile.`);
+  if (/[-.]/.test(app) && (!suffix || app.startsWith(`${SHARED}-`))) warn(null, `The file is read as the application ${app}. If its name ends in a profile, cancel and list that profile.`);
   return {
     own: layerOf(app, profile),
     prefixesOf({ line, profiles }) {

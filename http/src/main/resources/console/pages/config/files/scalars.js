@@ -7,7 +7,7 @@ const TRUE = /^(?:yes|Yes|YES|true|True|TRUE|on|On|ON)$/;
 const FALSE = /^(?:no|No|NO|false|False|FALSE|off|Off|OFF)$/;
 const INTEGER = /^[-+]?(?:0b_*[01][01_]*|0_*[0-7][0-7_]*|0|[1-9][\d_]*|0x_*[\da-fA-F][\da-fA-F_]*|[1-9][\d_]*(?::[0-5]?\d)+)$/;
 const FLOAT = /^(?:[-+]?(?:\d[\d_]*\.[\d_]*(?:[eE][-+]?\d+)?|\d[\d_]*[eE][-+]?\d+|\.[\d_]+(?:[eE][-+]?\d+)?|\d[\d_]*(?::[0-5]?\d)+\.[\d_]*|\.(?:inf|Inf|INF))|\.(?:nan|NaN|NAN))$/;
-const JSON_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?$/;
+export const JSON_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?$/;
 
 /** SnakeYAML reads longer scalars as text. */
 const NUMBER_LENGTH_MAX = 1000;
@@ -19,9 +19,9 @@ export function resolvePlain(text, line) {
   const isInteger = INTEGER.test(text);
   if (!isInteger && !FLOAT.test(text)) return { value: text, changed: false };
   if (text.length > NUMBER_LENGTH_MAX) throw unsupported(line, `numbers of more than ${NUMBER_LENGTH_MAX} digits`);
-  if (!isInteger && /[eE][-+]?\d{9}/.test(text)) throw unsupported(line, `the number ${text}; quote it if it is meant as text`);
+  if (!isInteger && /[eE][-+]?\d{9}/.test(text)) throw unsupported(line, 'a number with such a large exponent; quote it if it is meant as text');
   if (JSON_NUMBER.test(text)) return { value: new Decimal(text), changed: false };
-  if (!isInteger) throw unsupported(line, `the number ${text}; quote it, or write it as in JSON`);
+  if (!isInteger) throw unsupported(line, 'this form of a number; quote it, or write it as in JSON');
   return { value: new Decimal(String(integerOf(text.replaceAll('_', '')))), changed: true };
 }
 

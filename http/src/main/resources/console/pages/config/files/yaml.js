@@ -32,8 +32,15 @@ export function readYaml(source, warn = () => {}) {
   const documents = syntaxTrees(text, lines);
   const reader = new TreeReader(text, (offset) => lines.linePos(offset).line, warn);
   const [stray] = documents.errors ?? [];
-  if (stray) throw new FileFault(lineAt(stray.pos[0]), stray.message);
+  if (stray) throw new FileFault(lineAt(stray.pos[0]), causeOf(stray));
   return documents.map((document) => reader.document(document)).filter(({ value }) => value !== null);
+}
+
+/** The library's message without the offending text, which may be part of a password. */
+function causeOf({ code, message }) {
+  if (code === 'TAG_RESOLVE_FAILED') return 'The tag is not supported; quote text that begins with !';
+  if (code === 'BAD_SCALAR_START') return 'A value begins with a character that YAML reserves; quote the value';
+  return message.replace(/(?:(?<=\w): |(?<=escape sequence) ).*/s, '');
 }
 
 function syntaxTrees(text, lineCounter) {
@@ -58,7 +65,7 @@ class TreeReader {
 
   document(document) {
     const [error] = document.errors;
-    if (error) throw new FileFault(this.lineAt(error.pos[0]), error.message);
+    if (error) throw new FileFault(this.lineAt(error.pos[0]), causeOf(error));
     this.#check(document);
     const value = this.#value(document.contents, 0);
     const line = document.contents ? this.#line(document.contents) : 1;
@@ -79,8 +86,8 @@ class TreeReader {
         if (node.anchor) anchors.set(node.anchor, node);
         if (!isAlias(node)) return;
         const target = anchors.get(node.source);
-        if (!target) throw new FileFault(this.#line(node), `There is no anchor &${node.source} before this alias`);
-        if (ancestors.includes(target)) throw new FileFault(this.#line(node), `The alias *${node.source} is part of its own value`);
+        if (!target) throw new FileFault(this.#line(node), 'An alias has no anchor; quote text that begins with *');
+        if (ancestors.includes(target)) throw new FileFault(this.#line(node), 'An alias is part of its own value');
         if (++this.#aliases > ALIASES_MAX) throw new FileFault(this.#line(node), `The file has more than ${ALIASES_MAX} aliases`);
         this.#targets.set(node, target);
       },
@@ -92,9 +99,9 @@ class TreeReader {
     const line = this.#line(node);
     const [start, end] = node.range;
     const written = isScalar(node) ? this.text.slice(start, end) : '';
-    if (node.tag && !(node.tag === STRING_TAG && isScalar(node))) throw unsupported(line, `the tag ${node.tag.replace('tag:yaml.org,2002:', '!!')}`);
-    if (node.anchor && !/^[\w-]+$/.test(node.anchor)) throw unsupported(line, `the anchor &${node.anchor}`);
-    if (node.type === 'PLAIN' && inBrackets && /^:|:$|\?/.test(written)) throw unsupported(line, `an unquoted ${written} within brackets`);
+    if (node.tag && !(node.tag === STRING_TAG && isScalar(node))) throw unsupported(line, 'tags other than !!str');
+    if (node.anchor && !/^[\w-]+$/.test(node.anchor)) throw unsupported(line, 'anchors with punctuation in their names');
+    if (node.type === 'PLAIN' && inBrackets && /^:|:$|\?/.test(written)) throw unsupported(line, 'unquoted text with : or ? within brackets');
     if (node.type?.startsWith('BLOCK') && /^[|>][-+]?\d/.test(written)) throw unsupported(line, 'text blocks with an indentation indicator');
     if (node.type === 'QUOTE_DOUBLE' && /\\\n[ \t]*\n/.test(written)) throw unsupported(line, 'an empty line after an escaped line break');
     if (node.type?.startsWith('QUOTE') && !isClosed(written)) throw new FileFault(line, 'The closing quote is missing');

@@ -114,7 +114,7 @@ final class ConfigFilesCommandTest {
               + db/pool  10
             orders-prod.yml -> orders/prod/
               + db/pool  20
-            3 to add, 0 to change, 0 to delete, as of revision\s""" + before + "\n", "skipped .gitlab-ci.yml\nskipped README.md\n"),
+            3 to add, 0 to change, 0 to delete, as of revision\s""" + before + "\n", "skipped .gitlab-ci.yml\nskipped README.md\nskipped old/\n"),
                 config("plan", files, "--profiles", "prod"));
         failsWithoutAChange(1, "the files differ", "plan", files, "--profiles", "prod", "--exit-code");
 
@@ -147,12 +147,57 @@ final class ConfigFilesCommandTest {
     }
 
     @Test
+    void theLayerOfADeletedFileIsListedAndOnlyPruneLayersDeletesIt() throws IOException {
+        for (String layer : List.of("a/prod", "a/dev", "application/prod", "other/prod")) {
+            server.put("/v1/config/" + layer + "/k", "1");
+        }
+        write("a.yml", "k: 2");
+        String all = directory.toString();
+
+        JsonNode applied = RandomValues.json(succeeds("apply", all, "--profiles", "prod", "--prune", "--json"));
+        assertEquals(
+                "[\"a/dev/\",\"a/prod/\",\"application/prod/\"]",
+                applied.at("/plan/unfilled").toString());
+        succeeds("plan", all, "--profiles", "prod", "--exit-code");
+        failsWithoutAChange(
+                1,
+                "a/prod/ is stored, but no file fills it",
+                "plan",
+                all,
+                "--profiles",
+                "prod",
+                "--prune",
+                "--exit-code");
+
+        succeeds("apply", all, "--profiles", "prod", "--prune-layers");
+        assertEquals("{\"a/_base/k\":2,\"a/dev/k\":1,\"application/prod/k\":1,\"other/prod/k\":1}", stored());
+        succeeds("plan", all, "--profiles", "prod", "--prune", "--exit-code");
+    }
+
+    @Test
+    void theFilesOfAProfileAloneDoNotDeleteTheBaseLayer() throws IOException {
+        server.put("/v1/config/a/_base/k", "1");
+
+        succeeds("apply", write("a-prod.yml", "k: 2"), "--profiles", "prod", "--prune-layers");
+        succeeds("apply", directory.toString(), "--profiles", "prod", "--prune-layers");
+
+        assertEquals("{\"a/_base/k\":1,\"a/prod/k\":2}", stored());
+    }
+
+    @Test
+    void textThatCannotKeepTheStoredTypeGetsAWarning() throws IOException {
+        server.put("/v1/config/a/_base/debug", "true");
+
+        assertTrue(config("apply", write("a.env", "DEBUG=no")).err().contains("a.env: debug becomes a string"));
+    }
+
+    @Test
     void jsonOutputCarriesThePlanAndItsWarnings() throws IOException {
         server.put("/v1/config/a/_base/k", "true");
         String file = write("a.yml", "k: no");
         String plan = """
             {"revision":%d,"add":0,"change":1,"delete":0,"layers":[{"prefix":"a/_base/","files":["a.yml"],"entries":\
-            [{"type":"change","path":"k","from":true,"file":"a.yml","to":false}]}],"skipped":[],\
+            [{"type":"change","path":"k","from":true,"file":"a.yml","to":false}]}],"skipped":[],"unfilled":[],\
             "warnings":["a.yml, line 1: no is read as false; quote it to keep the text"]}""".formatted(server.revision());
 
         assertEquals(new Result(0, plan + "\n", ""), config("plan", file, "--json"));
@@ -240,7 +285,7 @@ final class ConfigFilesCommandTest {
         failsWithoutAChange(64, "need --stage", "apply", file, "--silent", "1");
         failsWithoutAChange(64, "--stage must be", "apply", file, "--stage", "5%");
         failsWithoutAChange(64, "c.env: the path", "apply", write("c.env", "K".repeat(1_024) + "=1"));
-        failsWithoutAChange(64, "1000002 bytes", "apply", write("c.env", "K=" + "v".repeat(1_000_000)));
+        failsWithoutAChange(64, "comes from c.env", "apply", write("c.env", "K=" + "v".repeat(1_000_000)));
         failsWithoutAChange(64, "10001 changes", "apply", write("c.env", variables(10_001)));
     }
 

@@ -179,6 +179,10 @@ final class ConsoleUploadBrowserTest {
             file(
                     "orders.json",
                     "{\"db\": {\"pool\": 1.50, \"a/b\": [1, {\"c\": null}]}, \"__proto__\": {\"2\": \"x\"}}"),
+            file("orders.prod.json", "// a \"\n{\"u\": \"http://a/*b*/,]\", /* c */ \"l\": [1, /**/],}"),
+            file(
+                    "orders.yml",
+                    "spring.profiles: (prod | eu)\na: 1\n---\na: 2\nspring.config.import: 'optional:vault:'"),
             file("orders.yml", "\uFEFFa: é\r\nb: |\r\n  c\r\n"),
             new ConfigFile("orders.yml", "a: é€".getBytes(UTF_16)),
             new ConfigFile("orders.json", "{\"a\": \"é\"}".getBytes(UTF_16LE)),
@@ -225,6 +229,9 @@ final class ConsoleUploadBrowserTest {
         List<ConfigFile> rare = List.of(
                 file("orders.toml", "a = 1"),
                 file("orders.env", "A=1"),
+                file("orders.schema.json", "{\"type\": \"object\"}"),
+                file("orders.yml", "spring.config.import: optional:more.yml"),
+                file("orders.yml", "spring.config.activate.on-profile: eu\na: 1\n---\na: 2"),
                 file("orders.yml", "a: .5"),
                 file("orders.yml", "a: [x:]"),
                 file("orders.yml", "a: >2-\n   \nb: 1"),
@@ -253,7 +260,12 @@ final class ConsoleUploadBrowserTest {
                 file("orders.yml", "a: &a 1\nb: [" + "*a,".repeat(101) + "]"),
                 file("orders.yml", "a: " + "[".repeat(100) + "]".repeat(100)),
                 file("orders.yml", "a: " + "[".repeat(20_000)),
-                file("orders.yml", "spring.profiles: prod"),
+                file("orders.yml", "spring.profiles: prod & eu\na: 1"),
+                file("orders.yml", "a: *hunter2"),
+                file("orders.yml", "a: !hunter2"),
+                file("orders.yml", "a: |hunter2"),
+                file("orders.json", "{\"a\": hunter2}"),
+                file("orders.json", "{\"a\": [,]}"),
                 file("orders.yml", "spring.config.activate.on-profile: '!prod'\na: 1"),
                 file("orders.json", "{\"a\": 1, \"a\": 2}"),
                 file("orders.json", "{\"a\": \"\\ud800\"}"),
@@ -263,7 +275,7 @@ final class ConsoleUploadBrowserTest {
         List<String> results = readByConsole(bad);
         for (int i = 0; i < results.size(); i++) {
             assertEquals(Optional.empty(), readByCommand(bad.get(i)));
-            assertTrue(results.get(i).startsWith(REFUSED), results.get(i));
+            assertTrue(results.get(i).startsWith(REFUSED) && !results.get(i).contains("hunter2"), results.get(i));
         }
     }
 
@@ -302,6 +314,10 @@ final class ConsoleUploadBrowserTest {
                 new Case("{\"db/pool\":1,\"old\":true}", "a.yml", "db: {pool: 2, url: x}"),
                 new Case("{\"db\":{\"pool\":1,\"a/b\":{\"c\":2}}}", "a.yml", "db: {pool: 2, more: {d: 3}}"),
                 new Case("{\"db/pool\":20,\"db/ssl\":true,\"n\":null}", "a.properties", "db.pool=20\ndb.ssl=false\nn="),
+                new Case(
+                        "{\"a\":1,\"b\":1,\"c\":true,\"h[0]\":1}",
+                        "a.properties",
+                        "a=2.50 \nb=07\nc=FALSE\nh[0]=2\nh[1]=3"),
                 new Case("{\"db.pool\":1}", "a.yml", "db: {pool: 2}"),
                 new Case("{\"hosts[0]\":\"a\",\"hosts[1]\":\"b\"}", "a.properties", "hosts[0]=c"),
                 new Case("{\"hosts[0]\":\"a\",\"hosts[1]\":\"b\"}", "a.yml", "hosts: [c]"),

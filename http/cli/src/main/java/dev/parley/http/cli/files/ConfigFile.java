@@ -1,15 +1,26 @@
 package dev.parley.http.cli.files;
 
 import dev.parley.http.cli.files.format.FileFormat;
+import java.nio.file.Path;
 
-/** @param name without a directory; it must have the extension of a {@link FileFormat} */
-public record ConfigFile(String name, byte[] content) {
-    FileFormat format() {
-        return FileFormat.of(name).orElseThrow();
+/**
+ * A file that has been loaded but not parsed.
+ *
+ * @param name what plans and messages call the file: its path below the directory that was searched
+ * @param stem the file name without the part that names the format; empty for {@code .env} and for a pipe
+ */
+public record ConfigFile(String name, Path path, String stem, FileFormat format, FileScope scope, byte[] content) {
+    /** A file whose name alone decides its format and its layer. */
+    public ConfigFile(String name, byte[] content) {
+        this(name, Path.of(name), FileFormat.stemOf(name), FileFormat.of(name).orElseThrow(), FileScope.NONE, content);
     }
 
-    /** The name without its extension. */
-    String stem() {
-        return name.substring(0, name.length() - format().extension().length());
+    /** The order of the formats ranks two files only if their paths differ in nothing else. */
+    boolean differsOnlyInFormat(ConfigFile other) {
+        return format != other.format && stem.equals(other.stem) && directory().equals(other.directory());
+    }
+
+    Path directory() {
+        return path.toAbsolutePath().resolve("..").normalize();
     }
 }

@@ -2,28 +2,21 @@ package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.appconfig.LayerNames;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.files.format.Diagnostics;
 import dev.parley.store.data.TextEncoding;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The values of one document of a file.
- *
- * @param profiles those that the document names in {@code spring.config.activate.on-profile}; empty if it always applies
- */
-record FileDocument(List<FileValue> values, Set<String> profiles) {
-    private static final String ON_PROFILE = "spring.config.activate.on-profile";
-    private static final String ON_PLATFORM = "spring.config.activate.on-cloud-platform";
-    private static final Pattern OPERATOR = Pattern.compile("[!&|()]");
-
+/** The values of one document of a file. */
+record FileDocument(ConfigFile file, List<FileValue> values) {
     /** Every path repeats the keys above it, so a small file with long keys could otherwise fill the heap. */
     private static final int PATH_CHARS_MAX = 16 << 20;
 
@@ -33,58 +26,47 @@ record FileDocument(List<FileValue> values, Set<String> profiles) {
         for (ObjectNode parsed : file.format().parse(file.content(), diagnostics)) {
             List<FileValue> values = new ArrayList<>();
             flattener.addMembers("", parsed, values);
-            if (!file.format().hasProfileDocuments()) {
-                documents.add(new FileDocument(values, Set.of()));
-            } else if (values.stream().anyMatch(value -> sets(value, ON_PLATFORM))) {
-                diagnostics.warn("a document with " + ON_PLATFORM + " is left out, because layers know no platforms");
-            } else {
-                documents.add(withProfiles(values, diagnostics));
-            }
+            documents.add(new FileDocument(file, values));
         }
         return documents;
     }
 
-    private static FileDocument withProfiles(List<FileValue> all, Diagnostics diagnostics) {
-        List<FileValue> values = new ArrayList<>();
-        Set<String> profiles = new LinkedHashSet<>();
-        for (FileValue value : all) {
-            if (sets(value, ON_PROFILE)) {
-                profiles.addAll(profiles(value.value(), diagnostics));
-            } else if (sets(value, "spring.profiles") && !value.value().isNull()) {
-                throw diagnostics.error("spring.profiles is obsolete; write " + ON_PROFILE + " instead");
-            } else {
-                values.add(value);
-            }
-        }
-        return new FileDocument(values, profiles);
+    /** The values of one of Spring's own settings, which may also be spelled {@code onProfile} or {@code on_profile}. */
+    List<FileValue> valuesOf(String setting) {
+        String wanted = relaxed(setting);
+        return values.stream()
+                .filter(value -> value.path().regionMatches(true, 0, "spring", 0, "spring".length()))
+                .filter(value -> relaxed(EntryPaths.setting(value.path())).equals(wanted))
+                .toList();
     }
 
-    /** Spring also accepts {@code onProfile} and {@code on_profile}. */
-    private static boolean sets(FileValue value, String name) {
-        return relaxed(EntryPaths.setting(value.path())).equals(relaxed(name));
+    /** The elements of a setting that Spring reads as a list, whether it is written as a list or with commas. */
+    List<String> listOf(String setting) {
+        return valuesOf(setting).stream()
+                .map(FileValue::value)
+                .flatMap(value -> value.isArray() && !value.isEmpty() ? value.valueStream() : Stream.of(value))
+                .map(element -> element.isNull() ? "" : element.asText())
+                .flatMap(text -> Arrays.stream(text.split(",", -1)))
+                .map(String::strip)
+                .toList();
+    }
+
+    FileDocument without(String setting) {
+        Set<String> paths = valuesOf(setting).stream().map(FileValue::path).collect(Collectors.toSet());
+        return new FileDocument(
+                file,
+                values.stream().filter(value -> !paths.contains(value.path())).toList());
+    }
+
+    FileDocument with(String path, String text) {
+        return new FileDocument(
+                file,
+                Stream.concat(values.stream(), Stream.of(new FileValue(path, TextNode.valueOf(text), file)))
+                        .toList());
     }
 
     private static String relaxed(String name) {
         return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
-    }
-
-    private static List<String> profiles(JsonNode listed, Diagnostics diagnostics) {
-        List<String> profiles = new ArrayList<>();
-        for (JsonNode element : listed.isArray() && !listed.isEmpty() ? listed : List.of(listed)) {
-            String text = element.isValueNode() && !element.isNull() ? element.asText() : "";
-            if (OPERATOR.matcher(text).find()) {
-                throw diagnostics.error("the profile expression " + text + " cannot be stored in a layer; list the"
-                        + " profiles to which the document applies");
-            }
-            for (String profile : text.split(",", -1)) {
-                if (!LayerNames.isProfile(profile.strip())) {
-                    throw diagnostics.error(
-                            "a profile in " + ON_PROFILE + " must be " + LayerNames.RULE + ", was " + element);
-                }
-                profiles.add(profile.strip());
-            }
-        }
-        return profiles;
     }
 
     /** Turns nesting into slashes. */
@@ -117,6 +99,10 @@ record FileDocument(List<FileValue> values, Set<String> profiles) {
         private void check(String path, String json) {
             if (!TextEncoding.isWellFormed(path) || !TextEncoding.isWellFormed(json)) {
                 throw diagnostics.error(path + " contains half of a surrogate pair, which is not a Unicode character");
+            }
+            if (json.contains("\"ENC[AES256_GCM,")) {
+                diagnostics.warn(
+                        "the file is encrypted with sops, and Parley does not decrypt it; pipe it through sops -d");
             }
             if (json.contains("\"{cipher}")) {
                 diagnostics.warn(path + " is encrypted for Spring Cloud Config, and Parley serves it without decrypting"

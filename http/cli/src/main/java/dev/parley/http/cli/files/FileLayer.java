@@ -40,6 +40,15 @@ public final class FileLayer {
         return List.copyOf(files);
     }
 
+    /** The files, for messages. */
+    String origin() {
+        return files.isEmpty() ? "(no file)" : String.join(", ", files);
+    }
+
+    void remove(String setting) {
+        settings.remove(setting);
+    }
+
     boolean isEmpty() {
         return settings.isEmpty();
     }

@@ -9,8 +9,11 @@ import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The differences between the files and all the layers that they name.
@@ -53,9 +56,28 @@ record FilePlan(List<LayerDiff> layers, long revision) {
         if (changes.size() > Limits.CHANGES_PER_PROPOSAL_MAX || bytes > Limits.VALUE_BYTES_MAX) {
             throw new ConfigException("the files make " + changes.size() + " changes with " + bytes
                     + " bytes of values, but a release holds at most " + Limits.CHANGES_PER_PROPOSAL_MAX
-                    + " changes and " + Limits.VALUE_BYTES_MAX + " bytes; apply fewer files at a time");
+                    + " changes and " + Limits.VALUE_BYTES_MAX
+                    + " bytes; apply fewer files at a time. The largest part comes from " + largestOrigin());
+        }
+        if (layers.size() > Limits.UNCHANGED_PREFIXES_MAX) {
+            throw new ConfigException(
+                    layers.get(Limits.UNCHANGED_PREFIXES_MAX).files().origin() + ": a release covers at most "
+                            + Limits.UNCHANGED_PREFIXES_MAX + " layers, but the files name " + layers.size()
+                            + "; apply fewer files at a time");
         }
         return body;
+    }
+
+    private String largestOrigin() {
+        Map<String, Long> sizes = new TreeMap<>();
+        for (LayerDiff layer : layers) {
+            for (EntryWrite write : layer.writes()) {
+                long size = write.path().length()
+                        + write.value().map(JsonNode::toString).orElse("").length();
+                sizes.merge(layer.files().origin(), size, Long::sum);
+            }
+        }
+        return Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
     private static String checkedPath(LayerDiff layer, String entry) {

@@ -8,12 +8,7 @@ import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.files.format.FileFormat;
-import dev.parley.http.node.config.ConfigException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -21,47 +16,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
 abstract class FilesCommand extends AskingCommand {
     static final String RELEASES = "/v1/config-releases";
 
-    @Option(
-            names = {"--profiles", "--profile"},
-            split = ",",
-            converter = OneLine.class,
-            paramLabel = "<profile>",
-            description = "The profiles that file names may end in, with commas: prod makes orders-prod.yml a profile"
-                    + " of orders.")
-    List<String> profiles = new ArrayList<>();
-
-    @Option(
-            names = "--to",
-            converter = OneLine.class,
-            paramLabel = "<prefix>",
-            description = "Puts one file below this prefix instead of into a layer; / is the root.")
-    Optional<String> to = Optional.empty();
-
-    @Option(names = "--prune", description = "Deletes the entries that the files lack, except sealed ones.")
-    boolean prune;
-
-    @Parameters(
-            arity = "1..*",
-            paramLabel = "<file>",
-            description = "YAML, properties, env, JSON or TOML files, or a directory of them.")
-    List<Path> arguments = new ArrayList<>();
+    @Mixin
+    FileOptions options = new FileOptions();
 
     @Spec
     CommandSpec spec = CommandSpec.create();
 
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final List<UnfilledLayer> unfilled = new ArrayList<>();
     private List<String> skipped = List.of();
+
+    /** The revision of the first answer, at which all other layers are read. */
+    private Optional<Long> revision = Optional.empty();
 
     FilesCommand(Terminal terminal) {
         super(terminal);
@@ -69,20 +44,80 @@ abstract class FilesCommand extends AskingCommand {
 
     /** Parses all files before the first request, then reads all their layers at one revision. */
     final FilePlan plan() {
+        FileSet files = options.read(terminal.in(), this::warn);
+        skipped = files.skipped();
+        skipped.forEach(name -> note("skipped " + name));
+        if (files.isEmpty()) {
+            throw options.nothingFound();
+        }
         List<LayerDiff> diffs = new ArrayList<>();
-        Optional<Long> revision = Optional.empty();
-        for (FileLayer layer : readFiles()) {
-            NodeAnswer answer = get("/v1/config?prefix=" + Endpoint.encode(layer.prefix())
-                    + revision.map(first -> "&revision=" + first).orElse(""));
-            revision = revision.or(() -> Optional.of(revisionOf(answer)));
-            Map<String, JsonNode> entries = new HashMap<>();
-            answer.json()
-                    .properties()
-                    .forEach(entry ->
-                            entries.put(entry.getKey().substring(layer.prefix().length()), entry.getValue()));
-            diffs.add(new LayerDiff(layer, new StoredLayer(entries), prune));
+        for (FileLayer layer : files.layers()) {
+            diffs.add(new LayerDiff(layer, stored(layer.prefix()), options.prune));
+            StoredTypes.warnOfLostTypes(diffs.getLast(), this::warn);
+        }
+        if (options.to.isEmpty()) {
+            diffs.addAll(pruneOrListUnfilled(files));
         }
         return new FilePlan(diffs, revision.orElseThrow());
+    }
+
+    private StoredLayer stored(String prefix) {
+        NodeAnswer answer = get("/v1/config?prefix=" + Endpoint.encode(prefix)
+                + revision.map(first -> "&revision=" + first).orElse(""));
+        revision = revision.or(() -> Optional.of(revisionOf(answer)));
+        Map<String, JsonNode> entries = new HashMap<>();
+        answer.json().forEachEntry((path, value) -> entries.put(path.substring(prefix.length()), value));
+        return new StoredLayer(entries);
+    }
+
+    /** @return the deletions of {@code --prune-layers} */
+    private List<LayerDiff> pruneOrListUnfilled(FileSet files) {
+        List<LayerDiff> deletions = new ArrayList<>();
+        for (UnfilledLayer layer :
+                UnfilledLayer.among(storedPrefixes(), files, options.profiles, options.namesOnlyDirectories())) {
+            if (layer.isCovered()) {
+                LayerDiff deletion = new LayerDiff(new FileLayer(layer.prefix()), stored(layer.prefix()), true);
+                // A layer of nothing but secrets normally has no file.
+                if (deletion.writes().isEmpty()) {
+                    continue;
+                }
+                if (options.pruneLayers) {
+                    deletions.add(deletion);
+                    continue;
+                }
+            }
+            unfilled.add(layer);
+            note(layer.note());
+        }
+        return deletions;
+    }
+
+    private List<String> storedPrefixes() {
+        try {
+            NodeAnswer answer = get("/v1/config-apps");
+            revision = revision.or(() -> Optional.of(revisionOf(answer)));
+            return answer.json()
+                    .path("applications")
+                    .valueStream()
+                    .flatMap(application -> application
+                            .path("profiles")
+                            .valueStream()
+                            .map(profile ->
+                                    LayerNames.prefix(application.path("name").asText(), profile.asText())))
+                    .toList();
+        } catch (CommandFailure failure) {
+            // The files can be applied even if the node is too old to list layers, or has too many of them.
+            if (options.pruneLayers || revision.isEmpty() || failure.status() / 100 != 4) {
+                throw failure;
+            }
+            warn("layers that no file fills cannot be listed: " + failure.getMessage());
+            return List.of();
+        }
+    }
+
+    /** With {@code --prune} the files are meant to be complete, so a layer without a file is a difference. */
+    final boolean lacksLayers() {
+        return options.prune && unfilled.stream().anyMatch(UnfilledLayer::isCovered);
     }
 
     private static long revisionOf(NodeAnswer answer) {
@@ -90,51 +125,6 @@ abstract class FilesCommand extends AskingCommand {
                 .firstValueAsLong("Parley-Revision")
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED, "the answer has no revision; is it a Parley node that answers?"));
-    }
-
-    private List<FileLayer> readFiles() {
-        checkOptions();
-        FileFinder finder = new FileFinder(arguments);
-        skipped = finder.skipped();
-        skipped.forEach(name -> note("skipped " + name));
-        List<FileLayer> layers = to.isPresent() && !finder.files().isEmpty()
-                ? List.of(FileLayers.below(prefix(), finder.files().getFirst(), this::warn))
-                : FileLayers.read(finder.files(), profiles, this::warn);
-        if (layers.stream().allMatch(FileLayer::isEmpty)) {
-            throw new ConfigException("found no file with entries in "
-                    + arguments.stream().map(Path::toString).collect(Collectors.joining(", "))
-                    + "; files must end in " + FileFormat.extensions() + ", and subdirectories are not searched");
-        }
-        return layers;
-    }
-
-    private void checkOptions() {
-        for (String profile : profiles) {
-            if (!LayerNames.isProfile(profile)) {
-                throw usage("a profile must be " + LayerNames.RULE + ", was '" + profile + "'");
-            }
-        }
-        if (to.isEmpty()) {
-            return;
-        }
-        if (!profiles.isEmpty()) {
-            throw usage("--to and --profiles exclude each other");
-        }
-        if (arguments.size() > 1 || Files.isDirectory(arguments.getFirst())) {
-            throw usage("--to takes exactly one file");
-        }
-        // An unset shell variable in --to "$PREFIX/" must not delete the whole configuration.
-        if (prune && prefix().isEmpty()) {
-            throw usage("--prune needs a prefix in --to other than the root");
-        }
-    }
-
-    private String prefix() {
-        String given = to.orElseThrow();
-        if (given.isEmpty() || given.equals("/")) {
-            return "";
-        }
-        return given.endsWith("/") ? given : given + "/";
     }
 
     final ParameterException usage(String message) {
@@ -157,6 +147,7 @@ abstract class FilesCommand extends AskingCommand {
     final ObjectNode json(FilePlan plan) {
         ObjectNode json = PlanReport.json(plan);
         skipped.forEach(json.putArray("skipped")::add);
+        unfilled.stream().map(UnfilledLayer::prefix).forEach(json.putArray("unfilled")::add);
         warnings.forEach(json.putArray("warnings")::add);
         return json;
     }

@@ -148,6 +148,6 @@ final class LayerDiff {
                 .flatMap(item -> item.to().stream())
                 .map(value -> value.file().name())
                 .findFirst()
-                .orElseGet(() -> String.join(", ", files.files()));
+                .orElseGet(files::origin);
     }
 }

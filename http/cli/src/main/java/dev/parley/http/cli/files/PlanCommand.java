@@ -22,9 +22,9 @@ public final class PlanCommand extends FilesCommand {
         terminal.out().println(form.isJson() ? json(plan) : PlanReport.text(plan));
         if (plan.hasChanges()) {
             send(RELEASES + "?dry_run=true", plan.release(plan.revision()), plan);
-            if (failOnDifference) {
-                throw new CommandFailure(ExitCode.FAILED, "the files differ from the stored configuration");
-            }
+        }
+        if (failOnDifference && (plan.hasChanges() || lacksLayers())) {
+            throw new CommandFailure(ExitCode.FAILED, "the files differ from the stored configuration");
         }
     }
 }

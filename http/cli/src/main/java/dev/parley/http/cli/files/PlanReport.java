@@ -24,7 +24,7 @@ final class PlanReport {
         for (LayerDiff layer : plan.layers()) {
             if (!layer.items().isEmpty()) {
                 String prefix = layer.files().prefix();
-                lines.add(String.join(", ", layer.files().files()) + " -> " + (prefix.isEmpty() ? "/" : prefix));
+                lines.add(layer.files().origin() + " -> " + (prefix.isEmpty() ? "/" : prefix));
                 layer.items().forEach(item -> lines.add("  " + line(item)));
             }
         }

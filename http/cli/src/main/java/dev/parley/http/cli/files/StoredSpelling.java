@@ -15,7 +15,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +25,8 @@ import java.util.stream.Collectors;
  * {@code db.pool=20} or {@code DB_POOL='20'}; applying that export must find the entry rather than add a second one with the same name.
  */
 final class StoredSpelling {
+    private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
+
     private final StoredLayer stored;
     private final NavigableMap<String, FileValue> wanted;
     private final Map<String, FileValue> listConflicts = new HashMap<>();
@@ -50,6 +54,28 @@ final class StoredSpelling {
             }
         });
         matchNames();
+        if (formats.stream().anyMatch(FileFormat::isUntyped)) {
+            keepTypes();
+        }
+    }
+
+    /** An element that is added to a list takes its type from the list's first element. */
+    private void keepTypes() {
+        Map<String, JsonNode> byName = new HashMap<>();
+        stored.values().forEach((path, value) -> {
+            byName.put(PropertyNames.of(path), value);
+            if (value.isArray()) {
+                scalars(path, value).forEach(element -> byName.putIfAbsent(element.name(), element.value()));
+            }
+        });
+        wanted.replaceAll((path, value) -> {
+            String name = PropertyNames.of(path);
+            return Optional.ofNullable(stored.values().get(path))
+                    .or(() -> Optional.ofNullable(byName.get(name)))
+                    .or(() -> Optional.ofNullable(byName.get(INDEX.matcher(name).replaceAll("[0]"))))
+                    .map(former -> StoredTypes.like(former, value))
+                    .orElse(value);
+        });
     }
 
     /** The values of the files by the path at which they are compared and written. */

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which layer a value goes to, and which value wins there. */
 final class FileLayersTest {
@@ -87,6 +88,39 @@ final class FileLayersTest {
                             """)));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.profiles: dev, eu",
+                "spring: {profiles: [dev, eu]}",
+                "spring.profiles: dev|eu",
+                "spring.config.activate.on-profile: (dev | (eu))"
+            })
+    void alternativesFillSeveralLayers(String condition) {
+        assertEquals("a/_base/{} a/dev/{x=1} a/eu/{x=1}", layers(file("a.yml", condition + "\nx: 1")));
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void aLaterUnconditionalDocumentOverridesAProfileDocument() {
+        String rest = ": prod\nx: 1\ny: 1\nz: 1\n---\nx: 2\ny: 2";
+        assertEquals(
+                "a/_base/{x=2, y=2} a/prod/{y=3, z=1}",
+                layers(file("a.yml", "spring.config.activate.on-profile" + rest), file("a-prod.yml", "y: 3")));
+        assertTrue(warnings.getFirst().startsWith("a.yml: x is left out of a/prod/"), warnings::toString);
+
+        assertEquals("a/_base/{x=2, y=2} a/prod/{x=1, y=1, z=1}", layers(file("a.yml", "spring.profiles" + rest)));
+    }
+
+    @Test
+    void documentsWhoseOrderLayersCannotKeepGetOneWarning() {
+        String document = "spring.config.activate.on-profile: %1$s\nsame: 1\nx: %1$s\ny: %1$s\n---\n";
+        layers(file("a.yml", document.formatted("west") + document.formatted("canary")));
+
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.getFirst().matches("a.yml: .* both set x\\. .*: west,canary"), warnings::toString);
+    }
+
     @Test
     void aListIsReplacedWholeInEitherSpelling() {
         assertEquals(
@@ -132,8 +166,7 @@ final class FileLayersTest {
         a.properties ; spring.config.activate.on-profile=prod & eu  ; the profile expression prod & eu
         a.yml        ; spring.config.activate.on-profile: a/b       ; a profile in spring.config.activate.on-profile must be
         a.yml        ; spring.config.activate.on-profile: []        ; a profile in spring.config.activate.on-profile must be
-        a.yml        ; spring: {profiles: dev}                      ; spring.profiles is obsolete
-        a.properties ; spring.profiles[0]=dev                       ; spring.profiles is obsolete
+        a.yml        ; spring: {profiles: "dev,!eu"}                ; the profile expression dev, !eu
         a-prod.yml   ; spring.config.activate.on-profile: dev       ; a document for dev in the file of prod
         a b.yml      ; k: 1                                         ; the file name must begin with an application
         .env         ; K=1                                          ; the file name must begin with an application

@@ -64,11 +64,18 @@ final class LayerDiffTest {
         # A name keeps its stored spelling.
         {"db/pool":20,"n":null,"h":[1]}  | properties | db.pool=20;n=;h[0]=1   | true  | ''
         {"db/pool":20,"n":null,"h":[1]}  | env        | DB_POOL=20;N=;H_0=1    | true  | ''
-        {"db/pool":20}                   | properties | db.pool=30             | false | db/pool="30"
-        {"db/pool":20}                   | env        | DB_POOL=30             | false | db/pool="30"
+        {"db/pool":20}                   | properties | db.pool=30             | false | db/pool=30
+        {"db/pool":20}                   | env        | DB_POOL=30             | false | db/pool=30
         {"db/pool":1,"db.pool":2}        | yml        | db: {pool: 1}          | false | -db.pool
-        {"db/pool":1}                    | properties | db=x;db.pool=1         | false | db="x" db.pool="1" -db/pool
+        {"db/pool":1}                    | properties | db=x;db.pool=1         | false | db="x" db.pool=1 -db/pool
         {"a~1b":1,"c~d":2}               | yml        | a~1b: 1;c~d: 2         | true  | ''
+        # Text keeps the stored type if it spells a value of that type.
+        {"a":true,"b":true,"c":"true"}   | env        | A=False;B=no;C=false   | false | a=false b="no" c="false"
+        {"a":1,"b":1,"c":1}              | properties | a=1.50;b=007;c=2 s     | false | a=1.50 b="007" c="2 s"
+        {"db":{"ssl":true}}              | properties | db.ssl=false           | false | db={"ssl":false}
+        {"h":[1]}                        | properties | h[0]=2;h[1]=3          | false | -h h[0]=2 h[1]=3
+        {"h":[1],"i":[1]}                | properties | h=[2,3];i=[2] x        | false | h=[2,3] i="[2] x"
+        {"v":1}                          | yml        | v: "2"                 | false | v="2"
         # A secret can replace a secret.
         {"s":"SEALEDx"}                  | yml        | s: SEALEDy             | false | s="SEALEDy"
         """)

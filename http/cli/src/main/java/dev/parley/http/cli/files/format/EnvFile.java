@@ -18,6 +18,9 @@ final class EnvFile {
     private static final Pattern TRAILING_COMMENT = Pattern.compile("\\h#");
     private static final Pattern ESCAPED_APOSTROPHE = Pattern.compile("\\\\'");
 
+    /** A reference that a shell, Compose and python-dotenv would expand. */
+    private static final Pattern REFERENCE = Pattern.compile("(?s)\\h*+(?!').*?(?<!\\\\)\\$\\{");
+
     private final String text;
     private final Diagnostics diagnostics;
     private final Matcher matcher;
@@ -57,7 +60,17 @@ final class EnvFile {
             if (variables.has(name)) {
                 diagnostics.warn(line, name + " is set again; the last value wins");
             }
-            variables.put(name, consume(OPENING_QUOTE) ? quoted() : unquoted());
+            int start = position;
+            int firstLine = line;
+            String value = consume(OPENING_QUOTE) ? quoted() : unquoted();
+            if (value.contains("${")
+                    && REFERENCE.matcher(text).region(start, position).lookingAt()) {
+                diagnostics.warn(
+                        firstLine,
+                        "${…} in " + name
+                                + " is not expanded; write out the value, or put it in single quotes if it is meant as text");
+            }
+            variables.put(name, value);
         }
         return variables;
     }

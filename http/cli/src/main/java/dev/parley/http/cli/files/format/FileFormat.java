@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 public enum FileFormat {
     TOML,
     JSON,
+    JSONC,
     YAML,
     YML,
     PROPERTIES,
@@ -36,7 +37,22 @@ public enum FileFormat {
     /** In the indentation or beside a separator, where text copied from a web page has it. */
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("^ *+\u00a0|[:=]\u00a0|\u00a0=");
 
+    /** Dotenv files put their profile after the extension, as in {@code .env.production}. */
+    private static final Pattern INNER_ENV = Pattern.compile("\\.env(?=[.-].)", Pattern.CASE_INSENSITIVE);
+
     public static Optional<FileFormat> of(String fileName) {
+        return ofExtension(fileName).or(() -> INNER_ENV.matcher(fileName).find() ? Optional.of(ENV) : Optional.empty());
+    }
+
+    /** The name without the part that names its format: {@code shop.prod} for both {@code shop.prod.json} and {@code shop.env.prod}. */
+    public static String stemOf(String fileName) {
+        return ofExtension(fileName)
+                .map(format -> fileName.substring(
+                        0, fileName.length() - format.extension().length()))
+                .orElseGet(() -> INNER_ENV.matcher(fileName).replaceFirst(""));
+    }
+
+    public static Optional<FileFormat> ofExtension(String fileName) {
         String name = fileName.toLowerCase(Locale.ROOT);
         return Arrays.stream(values())
                 .filter(format -> name.endsWith(format.extension()))
@@ -51,6 +67,15 @@ public enum FileFormat {
     /** Includes the dot. */
     public String extension() {
         return "." + name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isJson() {
+        return this == JSON || this == JSONC;
+    }
+
+    /** Whether all values are strings. */
+    public boolean isUntyped() {
+        return this == PROPERTIES || this == ENV;
     }
 
     /** Whether Spring reads this format, so that a document can select profiles. */
@@ -72,7 +97,7 @@ public enum FileFormat {
         checkLines(text, diagnostics);
         return switch (this) {
             case TOML -> List.of(TomlFile.parse(text, diagnostics));
-            case JSON -> JsonFile.parse(text, diagnostics);
+            case JSON, JSONC -> JsonFile.parse(text, diagnostics);
             case YAML, YML -> YamlFile.parse(text, diagnostics);
             case PROPERTIES -> PropertiesFile.parse(text, diagnostics);
             case ENV -> List.of(EnvFile.parse(text, diagnostics));

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,15 +16,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Reads JSON. Numbers keep their digits, and a duplicate key is an error. */
+/** Reads JSON, with the comments and trailing commas that .NET allows. Numbers keep their digits, and a duplicate key is an error. */
 final class JsonFile {
     private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
             .maxNestingDepth(FileFormat.DEPTH_MAX)
             .maxTokenCount(FileFormat.ITEMS_MAX)
             .build();
 
-    private static final ObjectMapper JSON = ExactNumbers.mapper(
-                    JsonFactory.builder().streamReadConstraints(LIMITS).build())
+    private static final ObjectMapper JSON = ExactNumbers.mapper(JsonFactory.builder()
+                    .streamReadConstraints(LIMITS)
+                    .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+                    .build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
@@ -59,7 +62,7 @@ final class JsonFile {
         return List.of(document);
     }
 
-    /** Jackson's message without its advice for programmers, and without the unquoted word, which may be a password. */
+    /** Jackson's message without its advice for programmers, and without the offending text, which may be part of a password. */
     private static String cause(JsonProcessingException malformed) {
         String message = malformed.getOriginalMessage();
         if (malformed instanceof StreamConstraintsException && message.contains("nesting depth")) {
@@ -68,11 +71,15 @@ final class JsonFile {
         if (malformed instanceof StreamConstraintsException && message.startsWith("Token count")) {
             return FileFormat.TOO_MANY;
         }
-        if (message.startsWith("Unrecognized token")) {
+        if (message.startsWith("Unrecognized token") || message.startsWith("Non-standard token")) {
             return "expected a JSON value; text needs double quotes";
+        }
+        if (message.startsWith("Malformed numeric value")) {
+            return "the number is out of range";
         }
         return message.replaceFirst(
                         "(?s)(: enable `| \\(not recognized as| \\((for \\w+ starting|start marker) at).*", "")
+                .replaceFirst("(?s) (\\('.' \\(code [^)]*\\)\\)|'.' \\(code [^)]*\\))", "")
                 .replaceFirst(", from `[^`]*`", "");
     }
 }

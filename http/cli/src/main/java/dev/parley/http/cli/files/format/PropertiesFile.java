@@ -7,6 +7,8 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
  */
 final class PropertiesFile {
     private static final Pattern SEPARATOR = Pattern.compile("[#!]---[ \t\f]*");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(u(?:(?:\\\\\n[ \t\f]*+)*+\\p{XDigit}){4}|[^\n])");
 
     /** Charged for each element of a list besides its key, so that fewer than {@link FileFormat#ITEMS_MAX} elements fit. */
     private static final int ELEMENT_CHARS_MIN = FileFormat.BYTES_MAX / FileFormat.ITEMS_MAX;
@@ -62,6 +65,11 @@ final class PropertiesFile {
 
     /** As in Spring, three dashes inside a block of comments are only a decoration. */
     private void comment(int index, char prefix) {
+        if (isContinued(lines.get(index)) && "#!\n".indexOf(initial(index + 1)) < 0) {
+            diagnostics.warn(
+                    index + 2,
+                    "this line is read as a property, because the backslash above does not continue a comment");
+        }
         if (!SEPARATOR.matcher(lines.get(index)).matches()) {
             return;
         }
@@ -81,6 +89,16 @@ final class PropertiesFile {
     }
 
     private void load(String logicalLine, int line) {
+        property(logicalLine, line).ifPresent(property -> {
+            if (property.getKey().endsWith("[]")) {
+                addList(property.getKey(), property.getValue(), logicalLine, line);
+            } else {
+                add(property.getKey(), property.getValue(), line);
+            }
+        });
+    }
+
+    private Optional<Map.Entry<String, String>> property(String logicalLine, int line) {
         Properties parsed = new Properties();
         try {
             parsed.load(new StringReader(logicalLine));
@@ -90,21 +108,35 @@ final class PropertiesFile {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        parsed.forEach((key, value) -> add(key.toString(), value.toString(), line));
+        return parsed.stringPropertyNames().stream().findFirst().map(key -> Map.entry(key, parsed.getProperty(key)));
+    }
+
+    /** As in Spring, an escaped comma separates nothing, and a comma at the very end adds no element. */
+    private void addList(String key, String value, String logicalLine, int line) {
+        // Parsing the line again with every escape replaced by a letter shows which commas and spaces were typed as
+        // such.
+        String plain = property(ESCAPE.matcher(logicalLine).replaceAll("x"), line)
+                .orElseThrow()
+                .getValue();
+        int start = 0;
+        int index = 0;
+        do {
+            expandedChars += key.length() + ELEMENT_CHARS_MIN;
+            if (expandedChars > FileFormat.BYTES_MAX) {
+                throw diagnostics.error(
+                        line,
+                        "the lists of the file have too many elements; written out, they exceed "
+                                + (FileFormat.BYTES_MAX >> 20) + " MiB");
+            }
+            int comma = plain.indexOf(',', start);
+            int end = comma < 0 ? plain.length() : comma;
+            int length = plain.substring(start, end).stripLeading().length();
+            add(key.substring(0, key.length() - 1) + index++ + "]", value.substring(end - length, end), line);
+            start = end + 1;
+        } while (start < plain.length());
     }
 
     private void add(String key, String value, int line) {
-        if (key.endsWith("[]")) {
-            String[] elements = value.split(",", FileFormat.ITEMS_MAX);
-            expandedChars += (long) elements.length * (key.length() + ELEMENT_CHARS_MIN);
-            if (expandedChars > FileFormat.BYTES_MAX) {
-                throw diagnostics.error(line, "the lists of the file have too many elements");
-            }
-            for (int i = 0; i < elements.length; i++) {
-                add(key.substring(0, key.length() - 1) + i + "]", elements[i].stripLeading(), line);
-            }
-            return;
-        }
         if (value.length() > 1 && "\"'".indexOf(value.charAt(0)) >= 0 && value.endsWith(value.substring(0, 1))) {
             diagnostics.warn(line, "the quotes of " + key + " are part of its value, as in Java");
         }

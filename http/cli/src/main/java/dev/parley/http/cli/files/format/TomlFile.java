@@ -44,11 +44,18 @@ final class TomlFile {
                 Toml.parse(source, TomlParseOptions.sourceless().withMaxNestingDepth(FileFormat.DEPTH_MAX - 1));
         if (parsed.hasErrors()) {
             TomlParseError first = parsed.errors().getFirst();
-            // The unexpected text may be a password.
-            String cause = String.valueOf(first.getMessage()).replaceFirst("^Unexpected '.*', expected", "expected");
-            throw diagnostics.error(first.position().line(), cause.startsWith("Nesting") ? FileFormat.TOO_DEEP : cause);
+            throw diagnostics.error(first.position().line(), cause(String.valueOf(first.getMessage())));
         }
         return new TomlFile(source, diagnostics).object(parsed);
+    }
+
+    /** tomlj's message without the offending text, which may be part of a password. */
+    private static String cause(String message) {
+        if (message.startsWith("Nesting")) {
+            return FileFormat.TOO_DEEP;
+        }
+        return message.replaceFirst("(?s)^Unexpected ['\"].*['\"], expected", "expected")
+                .replaceFirst("(?s)^((?:Invalid|Unexpected)[a-zA-Z ]*?):? ['\"].*", "$1");
     }
 
     private ObjectNode object(TomlTable table) {

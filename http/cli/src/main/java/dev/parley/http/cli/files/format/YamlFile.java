@@ -59,17 +59,34 @@ final class YamlFile {
             String began = context == null || malformed.getContext() == null
                     ? ""
                     : " (" + malformed.getContext() + " from line " + line(context) + ")";
-            throw diagnostics.error(line(malformed.getProblemMark()), malformed.getProblem() + began);
+            throw diagnostics.error(line(malformed.getProblemMark()), withoutText(malformed.getProblem()) + began);
         } catch (ReaderException forbidden) {
             int character = forbidden.getCodePoint();
             int line =
                     (int) text.substring(0, text.indexOf(character) + 1).lines().count();
             throw diagnostics.error(line, "YAML does not allow the character U+%04X".formatted(character));
         } catch (YAMLException malformed) {
-            throw diagnostics.error(String.valueOf(malformed.getMessage()));
+            throw diagnostics.error(withoutText(String.valueOf(malformed.getMessage())));
         } catch (NumberFormatException tooLarge) {
             throw diagnostics.error("an escape sequence is not a Unicode character");
+        } catch (IllegalArgumentException malformedTag) {
+            throw diagnostics.error(YamlScalars.UNSUPPORTED_TAG);
         }
+    }
+
+    /** SnakeYAML quotes aliases, tags and unexpected characters, and an unquoted password can be mistaken for any of them. */
+    private static String withoutText(String problem) {
+        if (problem.startsWith("found undefined alias")) {
+            return "an alias has no anchor; quote text that begins with *";
+        }
+        if (problem.startsWith("found undefined tag") || problem.startsWith("Global tag") || problem.contains("URI")) {
+            return YamlScalars.UNSUPPORTED_TAG;
+        }
+        if (problem.startsWith("found character") && !problem.contains("\\t(TAB)'")) {
+            return "a value begins with a character that YAML reserves; quote the value";
+        }
+        return problem.replaceFirst(
+                "(?s)(,? but found(?! '<| another document)|(?<=escape character)|(?<=unexpected character)).*", "");
     }
 
     private List<ObjectNode> documents(String text) {

@@ -19,6 +19,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /** Converts YAML scalars to JSON, and warns where YAML 1.1 reads something other than what was typed. */
 final class YamlScalars extends SafeConstructor {
+    static final String UNSUPPORTED_TAG = "the tag is not supported; quote text that begins with !";
+
     private static final Set<Tag> TEXT_TAGS = Set.of(Tag.STR, Tag.TIMESTAMP, Tag.BINARY, Tag.MERGE, Tag.YAML);
     private static final Set<Tag> TYPED_TAGS = Set.of(Tag.NULL, Tag.BOOL, Tag.INT, Tag.FLOAT);
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
@@ -92,9 +94,6 @@ final class YamlScalars extends SafeConstructor {
     }
 
     ConfigException unsupportedTag(Node node) {
-        String tag = node.getTag().getValue().replace(Tag.PREFIX, "!!");
-        return diagnostics.error(
-                YamlFile.line(node.getStartMark()),
-                "the tag " + tag + " is not supported; quote text that begins with !");
+        return diagnostics.error(YamlFile.line(node.getStartMark()), UNSUPPORTED_TAG);
     }
 }

@@ -2,6 +2,7 @@ package dev.parley.http.cli.files.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -79,7 +80,9 @@ final class FileFormatPropertyTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "YAML", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"YAML", "JSONC"},
+            mode = EnumSource.Mode.EXCLUDE)
     void whatWasWrittenIsReadBack(FileFormat format) {
         for (int seed = 0; seed < SEEDS; seed++) {
             Sample sample = sample(format, new RandomValues(seed));
@@ -92,7 +95,9 @@ final class FileFormatPropertyTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "YAML", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"YAML", "JSONC"},
+            mode = EnumSource.Mode.EXCLUDE)
     void aDamagedFileIsReadOrRefusedByName(FileFormat format) {
         int refused = 0;
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
@@ -115,6 +120,32 @@ final class FileFormatPropertyTest {
             }
         }
         assertTrue(refused > 0, "no damage was noticed");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"YML", "JSON", "TOML", "ENV"})
+    void noErrorQuotesAValue(FileFormat format) {
+        String template =
+                switch (format) {
+                    case YML -> "k: %s\n";
+                    case JSON -> "{\"k\": %s}";
+                    default -> "k=%s\n";
+                };
+        for (int seed = 0; seed < 2 * SEEDS; seed++) {
+            RandomValues random = new RandomValues(seed);
+            StringBuilder value = new StringBuilder();
+            for (int parts = random.below(3); parts >= 0; parts--) {
+                value.append(random.pick(
+                                "*", "!", "!!", "!<", "&", "|", ">", "%", "@", "\"", "'", "\"\\", "\"\\u", "\"\\x", "[",
+                                "-", "1", "1e", " ", "/"))
+                        .append(random.pick("", "QQ", "QQ"));
+            }
+            try {
+                parse(format, template.formatted(value).getBytes(UTF_8));
+            } catch (ConfigException refusal) {
+                assertFalse(refusal.getMessage().contains("Q"), "seed " + seed + ": " + refusal.getMessage());
+            }
+        }
     }
 
     @Test

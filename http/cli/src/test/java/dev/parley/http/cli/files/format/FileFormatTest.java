@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Examples of what each format means, and of what is refused. */
 final class FileFormatTest {
@@ -88,9 +89,25 @@ final class FileFormatTest {
                 parse("a.properties", "a : x\\\n  #---\n# no continuation \\\nb=1\nb 2\n#---\nh[]=a, b\n# c\n#---\nc"));
         assertEquals(
                 List.of(
+                        "a.properties, line 4: this line is read as a property, because the backslash above does not continue a comment",
                         "a.properties, line 5: b is set again; the last value wins",
                         "a.properties, line 9: #--- does not start a document, because a comment is next to it"),
                 warnings);
+    }
+
+    @Test
+    void onlyAnUnescapedCommaBeforeMoreTextStartsAnElement() {
+        assertEquals(
+                "[{\"h[0]\":\"a,b\",\"h[1]\":\"\",\"h[2]\":\" c\\\\\",\"e[0]\":\"\"}]",
+                parse("a.properties", "h[]=a\\,b,,\\\n  \\ c\\\\,\ne[]="));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.json", "a.jsonc"})
+    void jsonMayHaveCommentsAndTrailingCommas(String name) {
+        assertEquals(
+                "[{\"u\":\"http://a/*b*/,]\",\"l\":[1]}]",
+                parse(name, "// first\n{\"u\": \"http://a/*b*/,]\", /* \"v\": 1 */ \"l\": [1,],} // last"));
     }
 
     @Test
@@ -106,6 +123,9 @@ final class FileFormatTest {
                     \\n'
                     F={"a":1}
                     G=#fff"""));
+        parse(".env", "A='${B}'\nC=\"\\${B}\"\nD=1 # ${B}");
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.getFirst().startsWith(".env, line 2: ${…} in A is not expanded"), warnings::toString);
     }
 
     @Test
@@ -165,8 +185,8 @@ final class FileFormatTest {
                 arguments("a.yml", "a: 1\nb: c: d", "a.yml, line 2: mapping values are not allowed"),
                 arguments("a.yml", "a:\n\tb: 1", "a.yml, line 2: found character '\\t(TAB)'"),
                 arguments("a.yml", "a:\n  b: 1\n  'b': 2", "a.yml, line 3: duplicate key b"),
-                arguments("a.yml", "\na: !vault x", "a.yml, line 2: the tag !vault is not supported"),
-                arguments("a.yml", "\na: !!java.io.File [x]", "a.yml, line 2: Global tag is not allowed"),
+                arguments("a.yml", "\na: !vault x", "a.yml, line 2: the tag is not supported"),
+                arguments("a.yml", "\na: !!java.io.File [x]", "a.yml, line 2: the tag is not supported"),
                 arguments("a.yml", "\n- a", "a.yml, line 2: the top level must be a mapping"),
                 arguments("a.yml", "\na: {{ b }}", "a.yml, line 2: a key must be a single value"),
                 arguments("a.yml", "\na: \u0001", "a.yml, line 2: YAML does not allow the character U+0001"),
@@ -211,6 +231,8 @@ final class FileFormatTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         a.yml  | password: hunter2: x
+        a.yml  | password: *hunter2
+        a.yml  | password: !hunter2
         a.json | {"password": hunter2}
         a.toml | password = hunter2
         a.env  | password hunter2
