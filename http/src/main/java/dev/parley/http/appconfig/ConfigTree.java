@@ -22,7 +22,7 @@ public final class ConfigTree {
     private ConfigTree() {}
 
     /**
-     * Merged layers can have both a value {@code log} and a value {@code log/level}, which no tree can nest. The longer name then stands
+     * Respelled keys can give both a value {@code log} and a value {@code log/level}, which no tree can nest. The longer name then stands
      * beside the shorter one as the single key {@code log.level}, so that both keep their names.
      *
      * @param values JSON by the keys that lead to it; a name must come before the longer names that begin with it, as in sorted order

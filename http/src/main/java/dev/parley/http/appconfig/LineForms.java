@@ -1,9 +1,9 @@
 package dev.parley.http.appconfig;
 
+import dev.parley.store.config.Spellings;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * get the same name, because a program would silently see only one of them.
  */
 public final class LineForms {
-    private static final Pattern NOT_IN_VARIABLE_NAME = Pattern.compile("[^A-Z0-9]");
+
     private static final Pattern SPECIAL_IN_DOUBLE_QUOTES = Pattern.compile("[\"$`\\\\]");
 
     private LineForms() {}
@@ -53,28 +53,32 @@ public final class LineForms {
 
     /** The scalars as environment variables: {@code hosts[0].port} becomes {@code HOSTS_0_PORT}. */
     public static Map<String, String> variables(List<Scalar> scalars) {
+        return variables(scalars, LineForms::variableName);
+    }
+
+    static Map<String, String> variables(List<Scalar> scalars, UnaryOperator<String> naming) {
         for (Scalar scalar : scalars) {
             if (scalar.text().indexOf('\0') >= 0) {
                 throw new UnrepresentableConfig(
                         scalar.path() + " holds the character NUL, which no environment variable can have.", false);
             }
         }
-        return byName(scalars, LineForms::variableName);
+        return byName(scalars, naming);
     }
 
-    private static String variableName(String name) {
-        String variable = NOT_IN_VARIABLE_NAME
-                .matcher(name.replace("]", "").toUpperCase(Locale.ROOT))
-                .replaceAll("_");
-        return variable.isEmpty() || Character.isDigit(variable.charAt(0)) ? "_" + variable : variable;
+    public static String variableName(String name) {
+        return Spellings.variable(name);
     }
 
     /** The {@linkplain #variables variables} as a file for a shell or a dotenv library. */
     public static String env(List<Scalar> scalars) {
+        return env(variables(scalars));
+    }
+
+    static String env(Map<String, String> variables) {
         StringBuilder text = new StringBuilder();
-        variables(scalars)
-                .forEach((name, value) ->
-                        text.append(name).append('=').append(quoted(value)).append('\n'));
+        variables.forEach((name, value) ->
+                text.append(name).append('=').append(quoted(value)).append('\n'));
         return text.toString();
     }
 

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,15 +21,23 @@ import org.jspecify.annotations.Nullable;
  * The result of merging layers, in which each name has the value of the strongest layer that defines it.
  *
  * <p>Objects merge member by member. Lists never merge: a layer that defines {@code hosts} or any {@code hosts[n]} hides the whole list of
- * the weaker layers, because a shorter list must not inherit the tail of a longer one.
+ * the weaker layers, because a shorter list must not inherit the tail of a longer one. Numbers that are {@linkplain
+ * PropertyNames#areMapKeys the keys of a map} merge like other members.
  */
 public final class MergedConfig {
+    /** Part of every {@code ETag}. Raise it in a release in which some form gives another body for the same layers. */
+    public static final int RULES_VERSION = 2;
+
     private final Map<String, Property> byName = new TreeMap<>();
 
-    /** For each list that is stored element by element, the names of its elements. They all belong to one layer. */
-    private final Map<String, List<String>> elementsOfList = new HashMap<>();
+    /** For each list that is stored element by element, the names of its elements. */
+    private final Map<String, Set<String>> elementsOfList = new HashMap<>();
 
     private final Map<String, Source> firstSpellings = new HashMap<>();
+
+    /** All definitions, including the overridden ones, which can still have removed a section of a weaker layer. */
+    private final List<Property> definitions = new ArrayList<>();
+
     private final ExpansionBudget budget = new ExpansionBudget();
     private boolean dependsOnEntryOrder;
 
@@ -39,17 +49,40 @@ public final class MergedConfig {
      */
     public static MergedConfig of(List<ConfigLayer> layers) {
         MergedConfig merged = new MergedConfig();
-        for (ConfigLayer layer : layers) {
-            layer.entries().forEach((entry, json) -> {
-                Source source = new Source(layer.prefix(), entry, List.of());
-                if (isObject(json)) {
-                    merged.addMembers(PropertyNames.of(entry), JsonReader.stored(json), source);
-                } else {
-                    merged.add(PropertyNames.of(entry), json, source);
-                }
-            });
+        for (int rank = 0; rank < layers.size(); rank++) {
+            merged.addLayer(layers.get(rank), rank);
         }
         return merged;
+    }
+
+    private void addLayer(ConfigLayer layer, int rank) {
+        int first = definitions.size();
+        layer.entries().forEach((entry, json) -> {
+            Source source = new Source(layer.prefix(), entry, List.of(), rank);
+            if (isObject(json)) {
+                defineMembers(PropertyNames.of(entry), JsonReader.stored(json), source);
+            } else {
+                define(PropertyNames.of(entry), json, source);
+            }
+        });
+        List<Property> added = definitions.subList(first, definitions.size());
+        Set<String> extended = mapsExtendedBy(added);
+        added.forEach(property -> add(property.name(), property.json(), property.source(), extended));
+    }
+
+    /** The maps with numeric keys that the weaker layers have, and that the properties add to. */
+    private Set<String> mapsExtendedBy(List<Property> added) {
+        Map<String, List<String>> numbered = new HashMap<>();
+        for (Property property : added) {
+            String list = PropertyNames.withoutIndex(property.name());
+            Set<String> weaker = elementsOfList.get(list);
+            if (weaker != null && !list.equals(property.name())) {
+                numbered.computeIfAbsent(list, absent -> new ArrayList<>(weaker))
+                        .add(property.name());
+            }
+        }
+        numbered.values().removeIf(names -> !PropertyNames.areMapKeys(names));
+        return new HashSet<>(numbered.keySet());
     }
 
     /** Looks at the first character only, so that the common case of a scalar needs no parser. */
@@ -61,41 +94,44 @@ public final class MergedConfig {
         return json.at(at) == '{';
     }
 
-    private void addMembers(String name, JsonNode value, Source source) {
+    private void defineMembers(String name, JsonNode value, Source source) {
         if (!value.isObject() || value.isEmpty()) {
-            add(name, Bytes.utf8(value.toString()), source);
+            define(name, Bytes.utf8(value.toString()), source);
             return;
         }
         budget.charge(name);
         for (Map.Entry<String, JsonNode> member : value.properties()) {
-            addMembers(PropertyNames.join(name, member.getKey()), member.getValue(), source.member(member.getKey()));
+            defineMembers(PropertyNames.join(name, member.getKey()), member.getValue(), source.member(member.getKey()));
         }
     }
 
-    private void add(String name, Bytes json, Source source) {
+    private void define(String name, Bytes json, Source source) {
         budget.charge(name);
+        definitions.add(new Property(name, json, source, List.of()));
+    }
+
+    /** @param extended the lists and maps to which the current layer adds elements without replacing the existing ones */
+    private void add(String name, Bytes json, Source source, Set<String> extended) {
         String list = PropertyNames.withoutIndex(name);
         boolean isElement = list.length() < name.length();
         List<Source> hidden = new ArrayList<>(0);
-        List<String> elements = elementsOfList.get(list);
-        if (elements != null && !(isElement && isOfLayer(elements.getFirst(), source.layer()))) {
+        Set<String> elements = elementsOfList.get(list);
+        if (elements != null && !(isElement && extended.contains(list))) {
             elementsOfList.remove(list);
             elements.forEach(element -> hide(byName.remove(element), source, hidden));
         }
         if (isElement) {
             hide(byName.remove(list), source, hidden);
-            elementsOfList.computeIfAbsent(list, absent -> new ArrayList<>()).add(name);
+            elementsOfList
+                    .computeIfAbsent(list, absent -> new LinkedHashSet<>())
+                    .add(name);
+            extended.add(list);
         }
         Property former = byName.put(name, new Property(name, json, source, Collections.unmodifiableList(hidden)));
         if (former != null) {
             firstSpellings.putIfAbsent(name, former.source());
             hide(former, source, hidden);
         }
-    }
-
-    private boolean isOfLayer(String name, String layer) {
-        Property property = byName.get(name);
-        return property != null && property.source().layer().equals(layer);
     }
 
     private void hide(@Nullable Property former, Source by, List<Source> hidden) {
@@ -119,15 +155,13 @@ public final class MergedConfig {
 
     /** The properties nested by their keys, each spelled as in the weakest layer that defines it. */
     public ConfigTree tree() {
-        Map<List<String>, Bytes> values = new LinkedHashMap<>();
-        for (Property property : byName.values()) {
-            values.put(
-                    firstSpellings
-                            .getOrDefault(property.name(), property.source())
-                            .keys(),
-                    property.json());
-        }
-        return ConfigTree.of(values);
+        return shape().tree();
+    }
+
+    TreeShape shape() {
+        return new TreeShape(definitions, byName.values(), property -> firstSpellings
+                .getOrDefault(property.name(), property.source())
+                .keys());
     }
 
     /**
@@ -137,33 +171,34 @@ public final class MergedConfig {
      * @throws UnrepresentableConfig when the lists have too many elements
      */
     public List<Scalar> scalars() {
-        List<Scalar> scalars = new ArrayList<>(byName.size());
-        ExpansionBudget elements = new ExpansionBudget();
-        for (Property property : byName.values()) {
-            spellOut(
-                    property.name(),
-                    JsonReader.stored(property.json()),
-                    property.source().path(),
-                    elements,
-                    scalars);
-        }
-        return scalars;
+        return lines().stream().map(ConfigLine::scalar).toList();
     }
 
-    private static void spellOut(String name, JsonNode value, String path, ExpansionBudget budget, List<Scalar> into) {
+    /** The {@link #scalars} with their sources. */
+    List<ConfigLine> lines() {
+        List<ConfigLine> lines = new ArrayList<>(byName.size());
+        ExpansionBudget elements = new ExpansionBudget();
+        for (Property property : byName.values()) {
+            spellOut(property.name(), JsonReader.stored(property.json()), property.source(), elements, lines);
+        }
+        return lines;
+    }
+
+    private static void spellOut(
+            String name, JsonNode value, Source source, ExpansionBudget budget, List<ConfigLine> into) {
         budget.charge(name);
         if (value.isNull() || value.isContainerNode() && value.isEmpty()) {
-            into.add(new Scalar(name, TextNode.valueOf(""), path));
+            into.add(new ConfigLine(name, TextNode.valueOf(""), source));
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                spellOut(name + "[" + i + "]", value.get(i), path, budget, into);
+                spellOut(name + "[" + i + "]", value.get(i), source, budget, into);
             }
         } else if (value.isObject()) {
             for (Map.Entry<String, JsonNode> member : value.properties()) {
-                spellOut(PropertyNames.join(name, member.getKey()), member.getValue(), path, budget, into);
+                spellOut(PropertyNames.join(name, member.getKey()), member.getValue(), source, budget, into);
             }
         } else {
-            into.add(new Scalar(name, value, path));
+            into.add(new ConfigLine(name, value, source));
         }
     }
 }

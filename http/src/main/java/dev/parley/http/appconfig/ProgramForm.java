@@ -37,8 +37,8 @@ public enum ProgramForm {
             case FLAT -> flat(config);
             case TREE -> config.tree().json();
             case YAML -> config.tree().yaml().getBytes(StandardCharsets.UTF_8);
-            case PROPERTIES -> LineForms.properties(config.scalars()).getBytes(StandardCharsets.UTF_8);
-            case ENV -> LineForms.env(config.scalars()).getBytes(StandardCharsets.UTF_8);
+            case PROPERTIES -> new RelaxedProperties(config.lines()).text().getBytes(StandardCharsets.UTF_8);
+            case ENV -> ConfigVariables.of(config).text().getBytes(StandardCharsets.UTF_8);
         };
     }
 

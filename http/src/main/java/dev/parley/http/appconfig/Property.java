@@ -17,8 +17,9 @@ public record Property(String name, Bytes json, Source source, List<Source> hidd
      *
      * @param entry the path of the entry, relative to the layer
      * @param members the keys that lead to the value inside the entry, if the entry is an object
+     * @param rank the position of the layer in the merge; a higher rank is stronger
      */
-    public record Source(String layer, String entry, List<String> members) {
+    public record Source(String layer, String entry, List<String> members, int rank) {
         /** The full path of the entry. */
         public String path() {
             return layer + entry;
@@ -31,10 +32,20 @@ public record Property(String name, Bytes json, Source source, List<Source> hidd
             return keys;
         }
 
+        /** The full path of the value, which continues into the entry if the entry is an object. */
+        String location() {
+            return members.isEmpty() ? path() : path() + "/" + String.join("/", members);
+        }
+
+        /** Whether a single key spells the whole name, as in a properties or env file. */
+        boolean isSingleKey() {
+            return members.isEmpty() && entry.indexOf('/') < 0;
+        }
+
         Source member(String key) {
             List<String> deeper = new ArrayList<>(members);
             deeper.add(key);
-            return new Source(layer, entry, List.copyOf(deeper));
+            return new Source(layer, entry, List.copyOf(deeper), rank);
         }
     }
 }

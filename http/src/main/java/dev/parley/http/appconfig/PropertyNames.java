@@ -1,7 +1,12 @@
 package dev.parley.http.appconfig;
 
+import dev.parley.store.config.Spellings;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Converts between the keys of a file, the path of an entry and the name that a program sees. The keys {@code db} and {@code pool} make the
@@ -50,5 +55,25 @@ public final class PropertyNames {
             }
         }
         return name;
+    }
+
+    /**
+     * Whether the numbers in names such as {@code pages[404]} are the keys of a map. Spring writes map keys and list indexes alike, but only
+     * numbers that run from 0 without a gap can be a list.
+     *
+     * @param names that all have an index, and are equal {@linkplain #withoutIndex without it}
+     */
+    public static boolean areMapKeys(Collection<String> names) {
+        Set<String> numbers = new HashSet<>();
+        for (String name : names) {
+            int open = withoutIndex(name).length();
+            numbers.add(name.substring(open + 1, name.indexOf(']', open)));
+        }
+        return !IntStream.range(0, numbers.size()).mapToObj(Integer::toString).allMatch(numbers::contains);
+    }
+
+    /** The name by which Spring compares properties. */
+    public static String relaxed(String name) {
+        return Spellings.relaxed(name);
     }
 }

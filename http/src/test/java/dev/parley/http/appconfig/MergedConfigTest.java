@@ -49,6 +49,7 @@ class MergedConfigTest {
         {'hosts[0]':1,'hosts[1]':2};{'hosts':[]}                 | {'hosts':[]}
         {'s[0].a':1,'s[1].a':2};{'s[0]/b':3,'s[0].c':4}          | {'s[0].b':3,'s[0].c':4}
         {'hosts[0]':1,'hostsFile':2};{'hosts':'x'}               | {'hosts':'x','hostsFile':2}
+        {'p/[404]':1,'p/[500]':2};{'p[500]':3,'p[503]':4}        | {'p[404]':1,'p[500]':3,'p[503]':4}
         {'map/[a]':1};{'map/[b]':2}                              | {'map[a]':1,'map[b]':2}
         {'cors/[~1**]/a~0b':1}                                   | {'cors[/**].a~b':1}
         {'log/org':1};{'log/org/web':2}                          | {'log.org':1,'log.org.web':2}
@@ -63,34 +64,36 @@ class MergedConfigTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         {'db/pool':1};{'db.pool':2};{'db':{'pool':3}} | {'db':{'pool':3}}
         {'db.pool':1};{'db/pool':2}                   | {'db.pool':2}
-        {'log/org':1};{'log/org/web':2}               | {'log':{'org':1,'org.web':2}}
-        {'log/org/web':2};{'log/org':1}               | {'log':{'org':1,'org.web':2}}
+        {'log/org':1};{'log/org/web':2}               | {'log':{'org':{'web':2}}}
+        {'log/org/web':2};{'log/org':1}               | {'log':{'org':1}}
+        {'proxy':null};{'proxy/host':1}               | {'proxy':{'host':1}}
+        {'proxy':null};{'proxy.host':1}               | {'proxy':{'host':1}}
+        {'tls/key':1,'tls.ca':2};{'tls':null}         | {'tls':null}
+        {'tls/key':1};{'tls':null};{'tls/ca':2}       | {'tls':{'ca':2}}
+        {'db/pool':1};{'db':{}}                       | {'db':{'pool':1}}
+        {'l/app.io':1};{'l/app':null}                 | {'l':{'app':null,'app.io':1}}
+        {'max-size':1};{'maxSize':2}                  | {'max-size':1,'maxSize':2}
         {'db':{}};{'db/pool':2}                       | {'db':{'pool':2}}
         {'a~1b/c':1}                                  | {'a/b':{'c':1}}
         """)
-    void treesKeepTheWeakestSpellingAndEveryName(String layers, String tree) {
+    void treesKeepTheWeakestSpellingAndTheStrongestShape(String layers, String tree) {
         assertEquals(tree.replace('\'', '"'), render(ProgramForm.TREE, merge(layers)));
     }
 
-    @Test
-    void aTreeOfRandomLayersHasTheSameNamesAndValuesAsTheFlatForm() {
-        var random = new Random(34);
-        for (int round = 0; round < 2_000; round++) {
-            List<ConfigLayer> layers = new ArrayList<>();
-            for (int entry = 0; entry < 6; entry++) {
-                var path = new StringBuilder("a");
-                for (int depth = random.nextInt(4); depth > 0; depth--) {
-                    path.append(List.of("/a", ".a", "/b", ".b", "-c", "/[k]").get(random.nextInt(6)));
-                }
-                layers.add(new ConfigLayer(
-                        "app/" + entry + "/", Map.of(path.toString(), Bytes.utf8(Integer.toString(entry)))));
-            }
-            MergedConfig merged = MergedConfig.of(layers);
-            assertEquals(
-                    render(ProgramForm.FLAT, merged),
-                    render(ProgramForm.FLAT, merge(render(ProgramForm.TREE, merged))),
-                    layers::toString);
-        }
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        ENV        | {'db/pool':1};{'DB_POOL':'2'}               | DB_POOL='2'
+        ENV        | {'DB_POOL':'1'};{'db/pool':2}               | DB_POOL='2'
+        ENV        | {'h':[1,2],'h_2fa':3};{'H_0':'4'}           | H_0='4' H_2FA='3'
+        ENV        | {'H_0':'1','H_1':'2'};{'h':[3]}             | H_0='3'
+        ENV        | {'http_proxy':'a','port':1}                 | HTTP_PROXY='a' http_proxy='a' PORT='1'
+        ENV        | {'http_proxy':'a','HTTP_PROXY':'b'}         | HTTP_PROXY='b' http_proxy='a'
+        PROPERTIES | {'p/max-size':1};{'p.maxSize':2}            | p.max-size=2 p.maxSize=2
+        PROPERTIES | {'my-hosts':[1,2]};{'myHosts':[3]}          | myHosts[0]=3
+        PROPERTIES | {'m/[a-b]':1};{'m/[ab]':2}                  | m[a-b]=1 m[ab]=2
+        """)
+    void theStrongerLayerWinsAmongSpellingsThatAReaderTakesForOneName(ProgramForm form, String layers, String lines) {
+        assertEquals(lines.replace(' ', '\n') + "\n", render(form, merge(layers)));
     }
 
     @Test
@@ -106,12 +109,12 @@ class MergedConfigTest {
     }
 
     @Test
-    void namesThatWouldShareAVariableAreRefusedWithTheirPaths() {
+    void namesOfOneLayerThatWouldShareAVariableAreRefusedWithTheirPaths() {
         assertEquals(
-                "app/0/db/pool and app/1/db_pool would both be called DB_POOL in this form.",
+                "app/0/DB_POOL and app/0/db/pool would both be called DB_POOL in this form.",
                 assertThrows(
                                 UnrepresentableConfig.class,
-                                () -> ProgramForm.ENV.render(merge("{'db/pool':1};{'db_pool':2}")))
+                                () -> ProgramForm.ENV.render(merge("{'db/pool':1,'DB_POOL':2}")))
                         .sentence());
     }
 

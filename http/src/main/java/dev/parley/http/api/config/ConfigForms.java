@@ -44,6 +44,11 @@ final class ConfigForms {
         };
     }
 
+    /** Renders {@code properties} or {@code env} with exactly one line for each value, so that the export can be applied again. */
+    static byte[] relativeLines(ProgramForm form, List<Scalar> scalars) {
+        return utf8(form == ProgramForm.ENV ? LineForms.env(scalars) : LineForms.properties(scalars));
+    }
+
     private static byte[] flat(Map<String, Bytes> entries) {
         JsonWriter json = new JsonWriter(1 << 10).object();
         entries.forEach((path, value) -> json.member(path).value(value));

@@ -85,7 +85,10 @@ public final class ConfigListResource implements Resource {
     private static Content relative(OpenRead read, LongConsumer reserveHeap, Bytes folder, ProgramForm form) {
         if (form == ProgramForm.PROPERTIES || form == ProgramForm.ENV) {
             LayerReader.Merged merged = LayerReader.merge(read, List.of(folder), reserveHeap);
-            return content(merged.layers(), form, () -> form.render(merged.config()));
+            return content(
+                    merged.layers(),
+                    form,
+                    () -> ConfigForms.relativeLines(form, merged.config().scalars()));
         }
         Map<String, Bytes> entries = LayerReader.entries(read, KeyRange.prefix(folder), folder.size());
         return content(List.of(new ConfigLayer("", entries)), form, () -> ConfigForms.relative(form, entries));

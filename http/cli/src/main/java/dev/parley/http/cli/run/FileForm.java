@@ -1,9 +1,11 @@
 package dev.parley.http.cli.run;
 
 import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.NginxDirectives;
 import dev.parley.http.appconfig.ProgramForm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,8 +18,7 @@ final class FileForm {
 
     /** What writes the content of such a file; empty if the ending is unknown. */
     static Optional<Function<MergedConfig, String>> of(Path file) {
-        String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-        return switch (name.substring(Math.max(name.lastIndexOf('.'), 0))) {
+        return switch (ending(file)) {
             case ".env" -> text(ProgramForm.ENV);
             case ".properties" -> text(ProgramForm.PROPERTIES);
             case ".json" -> text(ProgramForm.TREE);
@@ -25,6 +26,16 @@ final class FileForm {
             case ".conf" -> Optional.of(NginxDirectives::render);
             default -> Optional.empty();
         };
+    }
+
+    /** Where such a file may not mean what the layers say. */
+    static List<String> warnings(Path file, MergedConfig config) {
+        return ending(file).equals(".conf") ? NginxDirectives.warnings(config) : List.of();
+    }
+
+    private static String ending(Path file) {
+        String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+        return name.substring(Math.max(name.lastIndexOf('.'), 0));
     }
 
     private static Optional<Function<MergedConfig, String>> text(ProgramForm form) {

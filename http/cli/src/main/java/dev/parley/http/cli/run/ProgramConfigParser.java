@@ -1,14 +1,15 @@
 package dev.parley.http.cli.run;
 
 import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.store.config.Spellings;
 import dev.parley.store.merkle.Sha256;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -31,8 +32,6 @@ import java.util.stream.Stream;
  * @param charset in which variables are passed to a child
  */
 record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Charset charset) {
-    /** Linux starts no program with a longer variable, counting its name, the equals sign and a final NUL. */
-    static final int VARIABLE_BYTES_MAX = 128 << 10;
 
     /** @throws CommandFailure if the text is not such an answer */
     ProgramConfig parse(String answer) {
@@ -68,7 +67,12 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
     private ProgramInput render(MergedConfig merged) {
         if (options.file().isPresent()) {
             String file = FileForm.of(options.file().get()).orElseThrow().apply(merged);
-            return new ProgramInput(digest(Stream.of(file)), Map.of(), file, List.of(), Optional.empty());
+            return new ProgramInput(
+                    digest(Stream.of(file)),
+                    Map.of(),
+                    file,
+                    FileForm.warnings(options.file().get(), merged),
+                    Optional.empty());
         }
         return options.mode() == UpdateMode.RESTART ? variables(merged) : forProgramThatReadsItself(merged);
     }
@@ -91,28 +95,19 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
     private ProgramInput variables(MergedConfig merged) {
         Map<String, String> variables = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
-        LineForms.variables(merged.scalars()).forEach((name, value) -> {
+        Map<String, String> configured = ConfigVariables.of(merged).environment();
+        configured.forEach((name, value) -> {
             if (presetVariables.contains(name)) {
                 warnings.add(name + " is already set, which wins over its value in the configuration");
-            } else {
-                requirePassable(name, value);
+            } else if (!presetVariables.contains(Spellings.variable(name))) {
+                // A preset PORT also wins over port, because some programs ignore the case of their variables.
+                ConfigVariables.requirePassable(name, value, charset);
                 variables.put(name, value);
             }
         });
         String digest =
                 digest(variables.entrySet().stream().flatMap(each -> Stream.of(each.getKey(), each.getValue())));
         return new ProgramInput(digest, variables, "", warnings, Optional.empty());
-    }
-
-    private void requirePassable(String name, String value) {
-        if (!charset.newEncoder().canEncode(value)) {
-            throw new UnrepresentableConfig(
-                    "The variable " + name + " has a character that the locale's encoding " + charset + " lacks.",
-                    false);
-        }
-        if ((name + "=" + value).getBytes(charset).length >= VARIABLE_BYTES_MAX) {
-            throw new UnrepresentableConfig("The variable " + name + " is larger than 128 KiB; use --file.", true);
-        }
     }
 
     private static String digest(Stream<String> parts) {

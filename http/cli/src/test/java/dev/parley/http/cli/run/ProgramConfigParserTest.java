@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.cli.console.CommandFailure;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -71,12 +72,12 @@ final class ProgramConfigParserTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                                   | {"a-b":"secret","a_b":"secret"} | would both be called A_B
-        --reload x --check x       | {"a-b":"secret","a_b":"secret"} | would both be called A_B
+                                   | {"a-b":"secret","a_b":"second"} | would both be called A_B
+        --reload x --check x       | {"a-b":"secret","a_b":"second"} | would both be called A_B
                                    | {"a":"secret\\u0000"}           | NUL
                                    | {"a":"secret\\u20ac"}           | encoding ISO-8859-1
         --file a.conf              | {"nginx/a;b":"secret"}          | not the name of an nginx directive
-        --file a.conf              | {"nginx/a":[{"b":"secret"}]}    | an argument that nginx cannot read
+        --file a.conf              | {"nginx/a":[1,{"b":"secret"}]}  | an argument that nginx cannot read
         """)
     void aConfigurationWithoutAFormHasAProblemThatNamesNoValue(String options, String entries, String expected) {
         String problem = parse(options == null ? "" : options, "{}", entries)
@@ -85,6 +86,34 @@ final class ProgramConfigParserTest {
                 .orElseThrow();
 
         assertTrue(problem.contains(expected) && !problem.contains("secret"), problem);
+    }
+
+    @Test
+    void aVariableKeepsItsNameBesideItsCapitals() {
+        assertEquals(
+                Map.of("TF_VAR_region", "n", "TF_VAR_REGION", "n", "debug", "2", "DEBUG", "2"),
+                parse("", "{\"TF_VAR_region\":\"n\",\"debug\":1}", "{\"DEBUG\":\"2\"}")
+                        .input()
+                        .variables());
+    }
+
+    @Test
+    void nginxGetsAListOfObjectsInItsOrderAndALogFormatFirst() {
+        ProgramInput input = parse(
+                        "--file a.conf",
+                        "{\"nginx/access_log\":[\"a\",\"f\"],\"nginx/log_format\":[\"f\",\"x\"]}",
+                        "{\"nginx/rules\":[{\"deny\":\"a\"},{\"allow\":\"b\"},{\"deny\":\"all\"}]}")
+                .input();
+        assertEquals("log_format f x;\naccess_log a f;\ndeny a;\nallow b;\ndeny all;\n", input.file());
+        assertEquals(List.of(), input.warnings());
+    }
+
+    @Test
+    void sortedDirectivesWhoseOrderMattersGetAWarning() {
+        List<String> warnings = parse("--file a.conf", "{\"nginx/deny\":\"a\"}", "{\"nginx/allow\":\"b\"}")
+                .input()
+                .warnings();
+        assertTrue(warnings.getFirst().startsWith("nginx.allow and nginx.deny are written in alphabetical order"));
     }
 
     @Test
@@ -98,7 +127,7 @@ final class ProgramConfigParserTest {
 
     @Test
     void aVariableMayBeAsLongAsLinuxAllows() {
-        String longest = "x".repeat(ProgramConfigParser.VARIABLE_BYTES_MAX - "A=\0".length());
+        String longest = "x".repeat(ConfigVariables.VARIABLE_BYTES_MAX - "A=\0".length());
 
         assertEquals(
                 Optional.empty(),

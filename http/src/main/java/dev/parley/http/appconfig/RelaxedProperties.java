@@ -1,0 +1,63 @@
+package dev.parley.http.appconfig;
+
+import dev.parley.store.config.Spellings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The lines of a properties file. Spring takes {@code max-size} and {@code maxSize} for one property, and within one file it cannot know
+ * which layer was stronger. Every spelling therefore gets the value of the strongest layer. The weaker spelling stays in the file, because
+ * a program may look it up literally.
+ */
+final class RelaxedProperties {
+    private final List<Scalar> scalars = new ArrayList<>();
+    private final List<Clash> clashes = new ArrayList<>();
+
+    RelaxedProperties(List<ConfigLine> lines) {
+        List<ConfigLine> kept = withoutReplacedLists(lines);
+        Map<String, List<ConfigLine>> spellings = ConfigLine.group(kept, Spellings::relaxed);
+        for (ConfigLine line : kept) {
+            ConfigLine strongest = Objects.requireNonNull(spellings.get(Spellings.relaxed(line.name())))
+                    .getFirst();
+            scalars.add((strongest.rank() > line.rank() ? strongest : line).named(line.name()));
+            if (!line.hasValueOf(strongest)) {
+                clashes.add(new Clash(Clash.Kind.SPRING_PROPERTY, strongest.source(), line.source()));
+            }
+        }
+    }
+
+    /** A list is replaced as a whole, however the stronger layer spells its name. */
+    private List<ConfigLine> withoutReplacedLists(List<ConfigLine> lines) {
+        Set<String> replaced = new HashSet<>();
+        for (List<ConfigLine> setting : ConfigLine.group(
+                        lines, name -> Spellings.relaxed(PropertyNames.withoutIndex(name)))
+                .values()) {
+            if (setting.stream().allMatch(line -> line.startedList().isEmpty())) {
+                continue;
+            }
+            ConfigLine strongest = setting.getFirst();
+            String list = PropertyNames.withoutIndex(strongest.name());
+            for (ConfigLine line : setting) {
+                if (line.rank() < strongest.rank()
+                        && !PropertyNames.withoutIndex(line.name()).equals(list)) {
+                    replaced.add(line.name());
+                    clashes.add(new Clash(Clash.Kind.SPRING_PROPERTY, strongest.source(), line.source()));
+                }
+            }
+        }
+        return lines.stream().filter(line -> !replaced.contains(line.name())).toList();
+    }
+
+    /** @throws UnrepresentableConfig if a list defines one name twice */
+    String text() {
+        return LineForms.properties(scalars);
+    }
+
+    List<Clash> clashes() {
+        return clashes;
+    }
+}
