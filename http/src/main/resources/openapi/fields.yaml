@@ -231,7 +231,21 @@ schemas:
   UnchangedSince:
     prefixes: The prefixes below which nothing may have changed, up to 1,000
     since: The revision after which nothing may have changed
+  ChangeEffect:
+    affected: The profiles that would get other values, or that have a problem or a new warning
+    unaffected: How many profiles include a changed layer and would keep their values
+    omitted: How many profiles were not examined, because the caller may not read them or the list is full
+  ProfileEffect:
+    application: The name of the application
+    profile: The name of the profile
+    differences: How many names would be added, changed or removed
+    added: Up to 20 of the new names
+    changed: Up to 20 of the names that would get another value
+    removed: Up to 20 of the names that would be gone
+    problems: Why the resulting configuration cannot be delivered in some form
+    warnings: Up to 20 new clashes between names, about which the forms disagree
   ConfigChanged:
+    effect: What the change of a dry run would mean for applications
     path: The path, if the request changed one entry
     value: The new JSON value
     revision: The revision that committed the change

@@ -42,6 +42,7 @@ parameters:
   delimiter: [text, "Group the keys that share a prefix up to this delimiter into one item"]
   end: [text, "The end of the range, exclusive"]
   dry_run: [boolean, "Check the change without making it; this needs only read permission"]
+  effect: [boolean, "In a dry run, list the profiles of applications that would get other values"]
   fail_if_exists: [boolean, "Refuse the request if the ledger exists"]
   filter: [text, "Deliver only put or only delete events"]
   follow: [boolean, "With false, end the stream after the recent lines, with the event end"]
@@ -172,8 +173,10 @@ schemas:
   RolloutChange: {path: text, (value): json, (delete): boolean, (previous): json, (previous_omitted): boolean}
   UnchangedSince: {prefixes: [text], since: integer}
   DryRun: {paths: [text]}
+  ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer}
+  ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text]}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (paths): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
+  ConfigChanged: {(path): text, (effect): ChangeEffect, (paths): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}

@@ -17,12 +17,13 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigSchemas;
-import dev.parley.store.view.ConfigSchemas.Schema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -57,6 +58,12 @@ public final class ConfigChecker {
             .pathType(PathType.LEGACY)
             .build();
 
+    /** Any reader can submit such a schema in a dry run, and following its references in advance can take exponential time. */
+    private static final SchemaValidatorsConfig DOCUMENT_SETTINGS = SchemaValidatorsConfig.builder(SETTINGS)
+            .preloadJsonSchema(false)
+            .preloadJsonSchemaRefMaxNestingDepth(0)
+            .build();
+
     private final List<ConfigValidator> validators;
     private final SealingKeys keys;
     private final JsonSchemaFactory schemas;
@@ -64,6 +71,8 @@ public final class ConfigChecker {
 
     /** @param rule that is broken, as a sentence */
     public record Fault(Key path, String rule) {}
+
+    private record Attached(SchemaScope scope, Bytes json) {}
 
     private ConfigChecker(List<ConfigValidator> validators, SealingKeys keys) {
         this.keys = keys;
@@ -91,7 +100,9 @@ public final class ConfigChecker {
      * @param mayOpen whether the recipient of the result may open the secrets of a layer
      */
     public List<Fault> faults(MapView view, long revision, List<ConfigChange> changes, Predicate<String> mayOpen) {
-        List<Schema> attached = ConfigSchemas.all(view, revision);
+        List<Attached> attached = ConfigSchemas.all(view, revision).stream()
+                .map(schema -> new Attached(new SchemaScope(schema.prefix()), schema.json()))
+                .toList();
         List<Fault> faults = new ArrayList<>();
         for (ConfigChange change : changes) {
             change.json()
@@ -108,7 +119,11 @@ public final class ConfigChecker {
      *     in the log, so the faults of such a value only name the rule
      * @param isSealed whether {@code json} has the secrets in their sealed form
      */
-    private record Checked(Key path, Bytes json, boolean hasSecrets, boolean isSealed) {}
+    private record Checked(Key path, Bytes json, boolean hasSecrets, boolean isSealed) {
+        Checked part(JsonNode part) {
+            return new Checked(path, Bytes.utf8(part.toString()), hasSecrets, isSealed);
+        }
+    }
 
     /** Applies the rules to a value. A secret that this node cannot open is always a fault, which reveals nothing about its content. */
     private List<Fault> check(Key path, Bytes json, Predicate<String> mayOpen, Function<Checked, List<Fault>> rules) {
@@ -125,12 +140,9 @@ public final class ConfigChecker {
         }
     }
 
-    private List<Fault> faults(List<Schema> attached, Checked value) {
+    private List<Fault> faults(List<Attached> attached, Checked value) {
         List<Fault> faults = new ArrayList<>();
-        attached.stream()
-                .filter(schema ->
-                        value.path().bytes().startsWith(schema.prefix().bytes()))
-                .forEach(schema -> faults.addAll(faultsBy(schema.json(), value)));
+        attached.forEach(schema -> faults.addAll(faultsIn(schema, value)));
         if (value.isSealed()) {
             return faults; // A validator would mistake the sealed text for the secret.
         }
@@ -155,6 +167,39 @@ public final class ConfigChecker {
     /** What is wrong with a value by one schema. */
     public List<Fault> faultsBy(Bytes schema, Key path, Bytes json, Predicate<String> mayOpen) {
         return check(path, json, mayOpen, value -> faultsBy(schema, value));
+    }
+
+    /** What is wrong with an entry by the schema of a prefix; empty if the prefix does not cover the entry. */
+    public List<Fault> faultsIn(SchemaScope scope, Bytes schema, Key path, Bytes json, Predicate<String> mayOpen) {
+        if (!scope.matches(path.toString())
+                && CoveredValues.of(scope, path.toString(), json).isEmpty()) {
+            return List.of();
+        }
+        return check(path, json, mayOpen, value -> faultsIn(new Attached(scope, schema), value));
+    }
+
+    private List<Fault> faultsIn(Attached schema, Checked value) {
+        String path = value.path().toString();
+        if (schema.scope().matches(path)) {
+            return ApplicationSchemas.describedBy(value.path()).isPresent()
+                    ? List.of()
+                    : faultsBy(schema.json(), value);
+        }
+        List<Fault> faults = new ArrayList<>();
+        List<JsonNode> values = CoveredValues.of(schema.scope(), path, value.json());
+        if (values.isEmpty()) {
+            return faults;
+        }
+        SchemaOutline outline = SchemaOutline.of(CoveredValues.parse(schema.json()));
+        for (JsonNode covered : values) {
+            faults.addAll(faultsBy(schema.json(), value.part(outline.typed(covered))));
+        }
+        return faults;
+    }
+
+    /** Compiles the schema of a whole application. @param schema without a {@linkplain #documentMalformation malformation} */
+    public DocumentSchema documentSchema(Bytes schema) {
+        return new DocumentSchema(schemas.getSchema(schema.utf8(), DOCUMENT_SETTINGS));
     }
 
     /** The size of the texts of all schemas that are kept in compiled form. */
@@ -194,6 +239,15 @@ public final class ConfigChecker {
 
     /** Why this is no schema; empty when it is one. */
     public Optional<String> malformation(Bytes schema) {
+        return malformation(schema, SETTINGS);
+    }
+
+    /** Why this cannot be the schema of a whole application; empty if it can. */
+    public Optional<String> documentMalformation(Bytes schema) {
+        return malformation(schema, DOCUMENT_SETTINGS);
+    }
+
+    private Optional<String> malformation(Bytes schema, SchemaValidatorsConfig settings) {
         try {
             Optional<String> broken =
                     schemas
@@ -203,7 +257,7 @@ public final class ConfigChecker {
                             .map(ValidationMessage::getMessage)
                             .findFirst();
             if (broken.isEmpty()) {
-                schemas.getSchema(schema.utf8(), SETTINGS).initializeValidators();
+                schemas.getSchema(schema.utf8(), settings).initializeValidators();
             }
             return broken;
         } catch (RuntimeException | JsonProcessingException unusable) {

@@ -17,6 +17,7 @@ import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.state.ConfigConditions;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
@@ -131,8 +132,17 @@ public final class ConfigProposer {
             return new ConfigConditions(changes, precondition, unchanged, plan.isPresent()).refusal(view, revision);
         }
 
+        private ConfigCommand.Propose proposal() {
+            return new ConfigCommand.Propose(changes, quorum, precondition, comment, timeout.toMillis());
+        }
+
+        /** The command for changes that satisfied the schemas of the affected applications at a revision. */
+        public Command commandCheckedAt(long revision) {
+            return new ConfigCommand.ProposeChecked(proposal(), plan, unchanged, revision);
+        }
+
         public Command command() {
-            var proposal = new ConfigCommand.Propose(changes, quorum, precondition, comment, timeout.toMillis());
+            ConfigCommand.Propose proposal = proposal();
             if (unchanged.isPresent()) {
                 return new ConfigCommand.ProposeIfUnchanged(proposal, plan, unchanged.get());
             }
@@ -142,7 +152,20 @@ public final class ConfigProposer {
     }
 
     /** @param replayed whether an earlier copy of the same request had made the proposal */
-    public record Proposed(Agreement agreement, boolean replayed) {}
+    public record Proposed(Agreement agreement, boolean replayed) {
+        /** Whether nothing was changed, and only because the schemas of the applications must be checked again. */
+        public boolean needsNewCheck() {
+            Outcome outdated = ApplicationSchemas.CHECK_OUTDATED;
+            return switch (agreement) {
+                case Agreement.NotCommitted(ConfigProposal ended) ->
+                    ended.verdict().equals(new Verdict.Refused(outdated));
+                case Agreement.NotProposed(Result.Decided(Outcome.Replayed(long at, Outcome first), long now)) ->
+                    first.equals(outdated);
+                case Agreement.NotProposed(Result.Decided(Outcome outcome, long now)) -> outcome.equals(outdated);
+                default -> false;
+            };
+        }
+    }
 
     /** What became of a proposal. */
     public sealed interface Agreement {

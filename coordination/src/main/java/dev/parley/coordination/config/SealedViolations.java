@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -36,13 +37,19 @@ final class SealedViolations {
 
     /** Drops the violations that the opened value might not have. */
     static List<ValidationMessage> decidable(Collection<ValidationMessage> violations) {
+        return decidable(violations, SealedViolations::dependsOnSecret);
+    }
+
+    /** Drops the undecided violations, and with them the other alternatives of the same choice. */
+    static List<ValidationMessage> decidable(
+            Collection<ValidationMessage> violations, Predicate<ValidationMessage> isUndecided) {
         // If one alternative might match the opened value, the violations of the other alternatives prove nothing.
         Set<JsonNodePath> undecidedChoices = violations.stream()
-                .filter(SealedViolations::dependsOnSecret)
+                .filter(isUndecided)
                 .flatMap(violation -> outermostChoice(violation).stream())
                 .collect(Collectors.toSet());
         return violations.stream()
-                .filter(violation -> !dependsOnSecret(violation))
+                .filter(isUndecided.negate())
                 .filter(violation -> outermostChoice(violation)
                         .filter(undecidedChoices::contains)
                         .isEmpty())

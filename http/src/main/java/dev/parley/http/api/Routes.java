@@ -29,6 +29,7 @@ import dev.parley.http.api.cluster.SnapshotResource;
 import dev.parley.http.api.cluster.StatusResource;
 import dev.parley.http.api.cluster.SystemResource;
 import dev.parley.http.api.cluster.VoterResource;
+import dev.parley.http.api.config.ApplicationGate;
 import dev.parley.http.api.config.ApplicationReads;
 import dev.parley.http.api.config.ConfigAckResource;
 import dev.parley.http.api.config.ConfigAppListResource;
@@ -123,7 +124,8 @@ public final class Routes implements Protocol {
                 new PeerReads(peers, nanos, node.internal().secret())::hasApplied,
                 config.node(),
                 new ConfigNotifier(gossip.channels()));
-        ConfigChanges configChanges = new ConfigChanges(configProposer, nanos);
+        ConfigChanges configChanges =
+                new ConfigChanges(configProposer, new ApplicationGate(configChecker, nanos), nanos);
         var memberResource = new MemberResource(node.facts(), members, board, nanos);
         var scrub = new ScrubResource(node.checkpoints());
         var load = new LoadResource(config.node(), meters, node.facts());

@@ -68,18 +68,19 @@ public final class ConfigVariables {
 
     private void add(String capitals, List<ConfigLine> spellings) {
         int rank = spellings.getFirst().rank();
-        // Within one layer, a line that is delivered under its own name leaves the capitals to a line that is not.
-        List<ConfigLine> claimants = spellings.stream()
-                .filter(line -> line.rank() == rank && !keepsName(line, capitals))
-                .toList();
-        ConfigLine winner = claimants.isEmpty() ? spellings.getFirst() : claimants.getFirst();
+        List<ConfigLine> strongest =
+                spellings.stream().filter(line -> line.rank() == rank).toList();
+        // Lines are sorted by name, so a name in capitals precedes those that differ from it only in case.
+        ConfigLine winner = strongest.getFirst();
         variables.add(winner.named(capitals));
-        // No rule orders the other claimants. They stay as duplicates, which LineForms refuses.
-        claimants.stream()
-                .filter(line -> !line.hasValueOf(winner))
-                .forEach(line -> variables.add(line.named(capitals)));
+        if (!strongest.stream().allMatch(line -> isVariableName(line.name()))) {
+            // No rule orders the names of one layer. Other values stay as duplicates, which LineForms refuses.
+            strongest.stream()
+                    .filter(line -> !line.hasValueOf(winner))
+                    .forEach(line -> variables.add(line.named(capitals)));
+        }
         for (ConfigLine line : spellings) {
-            boolean keepsName = keepsName(line, capitals);
+            boolean keepsName = !line.name().equals(capitals) && isVariableName(line.name());
             if (keepsName) {
                 variables.add((line.rank() == rank ? line : winner).named(line.name()));
             }
@@ -87,10 +88,6 @@ public final class ConfigVariables {
                 clashes.add(new Clash(Clash.Kind.VARIABLE, winner.source(), line.source()));
             }
         }
-    }
-
-    private static boolean keepsName(ConfigLine line, String capitals) {
-        return line.source().isSingleKey() && !line.name().equals(capitals) && isVariableName(line.name());
     }
 
     /** Whether a shell accepts the name for a variable. */

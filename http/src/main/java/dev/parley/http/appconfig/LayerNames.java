@@ -1,6 +1,7 @@
 package dev.parley.http.appconfig;
 
 import dev.parley.http.message.ResourceNames;
+import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Set;
 /** Names the layers of an application. A layer is the ordinary prefix {@code <application>/<profile>/}. */
 public final class LayerNames {
     /** The application whose layers every application inherits. */
-    public static final String SHARED = "application";
+    public static final String SHARED = ApplicationSchemas.SHARED;
 
     /** The profile that is always active. */
     public static final String BASE = "_base";

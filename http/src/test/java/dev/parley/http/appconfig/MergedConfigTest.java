@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MergedConfigTest {
     /** Layers are separated by {@code ;}, weakest first. Each is a JSON object of entries, with single quotes. */
-    private static MergedConfig merge(String layers) {
+    static MergedConfig merge(String layers) {
         List<ConfigLayer> parsed = new ArrayList<>();
         for (String layer : layers.split(";")) {
             Map<String, Bytes> entries = new LinkedHashMap<>();
@@ -84,7 +84,7 @@ class MergedConfigTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         ENV        | {'db/pool':1};{'DB_POOL':'2'}               | DB_POOL='2'
         ENV        | {'DB_POOL':'1'};{'db/pool':2}               | DB_POOL='2'
-        ENV        | {'h':[1,2],'h_2fa':3};{'H_0':'4'}           | H_0='4' H_2FA='3'
+        ENV        | {'h':[1,2],'h/2fa':3};{'H_0':'4'}           | H_0='4' H_2FA='3'
         ENV        | {'H_0':'1','H_1':'2'};{'h':[3]}             | H_0='3'
         ENV        | {'http_proxy':'a','port':1}                 | HTTP_PROXY='a' http_proxy='a' PORT='1'
         ENV        | {'http_proxy':'a','HTTP_PROXY':'b'}         | HTTP_PROXY='b' http_proxy='a'

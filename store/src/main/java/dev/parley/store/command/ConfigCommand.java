@@ -93,6 +93,30 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
         }
     }
 
+    /**
+     * A proposal that affects applications with a schema. It is refused if their layers have changed since the proposer checked them.
+     *
+     * @param plan of a roll-out; empty for a release
+     * @param unchanged the client's own condition
+     */
+    record ProposeChecked(
+            Propose proposal, Optional<RolloutPlan> plan, Optional<UnchangedSince> unchanged, long checkedRevision)
+            implements ConfigCommand {
+        public ProposeChecked {
+            Bounds.notNegative("revision", checkedRevision);
+        }
+
+        @Override
+        public Precondition precondition() {
+            return proposal.precondition();
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_APPLICATION_SCHEMAS;
+        }
+    }
+
     /** One path of a proposal. @param json the new value, empty when the path is to be deleted */
     record ConfigChange(Key path, Optional<Bytes> json) {
         public ConfigChange {

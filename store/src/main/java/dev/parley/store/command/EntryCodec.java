@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 9;
+    public static final int FORMAT_LEVEL = 10;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -49,6 +49,9 @@ public final class EntryCodec {
 
     /** The level at which a stage of a roll-out passes only on fresh evidence from its instances and from its health query. */
     public static final int LEVEL_OF_TRIALS = 9;
+
+    /** From this level on, an application can have a schema for its merged layers. */
+    public static final int LEVEL_OF_APPLICATION_SCHEMAS = 10;
 
     public static final int LOWEST_LEVEL = 1;
 

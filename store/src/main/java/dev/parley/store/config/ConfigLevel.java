@@ -13,6 +13,10 @@ public final class ConfigLevel {
      * between the start of a new cluster and the leader's raising of the level.
      */
     public static boolean isSupportedByAllMembers(MapView view) {
-        return Members.all(view).stream().allMatch(member -> member.formatLevel() >= EntryCodec.LEVEL_OF_APP_CONFIG);
+        return isSupportedByAllMembers(view, EntryCodec.LEVEL_OF_APP_CONFIG);
+    }
+
+    public static boolean isSupportedByAllMembers(MapView view, int level) {
+        return Members.all(view).stream().allMatch(member -> member.formatLevel() >= level);
     }
 }

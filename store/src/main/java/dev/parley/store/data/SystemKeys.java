@@ -142,6 +142,8 @@ public final class SystemKeys {
 
     public static final Bytes CONFIG_ARCHIVE = Bytes.utf8("config-archive");
     public static final Bytes CONFIG_SERIES = Bytes.utf8("config-series/");
+    public static final Bytes APPLICATION_SCHEMAS = Bytes.utf8("application-schema/");
+    private static final Bytes APPLICATION_CHANGE = Bytes.utf8("application-change/");
     private static final Bytes CONFIG_ITEM = Bytes.utf8("config-item/");
     private static final Bytes CONFIG_SURPLUS = Bytes.utf8("config-surplus/");
     private static final Bytes ROLLOUT_UNREAD = Bytes.utf8("rollout-unread/");
@@ -257,6 +259,14 @@ public final class SystemKeys {
 
     public static Bytes configSeries(Bytes series) {
         return appended(CONFIG_SERIES, series);
+    }
+
+    public static Bytes applicationSchema(String application) {
+        return appended(APPLICATION_SCHEMAS, Bytes.utf8(application));
+    }
+
+    public static Bytes applicationChange(String application) {
+        return appended(APPLICATION_CHANGE, Bytes.utf8(application));
     }
 
     public static Bytes configItem(Bytes series, long ordinal) {

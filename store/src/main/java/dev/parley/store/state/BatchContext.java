@@ -101,6 +101,10 @@ final class BatchContext {
         return formatLevel() >= EntryCodec.LEVEL_OF_APP_CONFIG;
     }
 
+    boolean hasApplicationSchemas() {
+        return formatLevel() >= EntryCodec.LEVEL_OF_APPLICATION_SCHEMAS;
+    }
+
     /** Adds an event of the cluster, as of now. */
     void addEvent(String name, String about, LivenessCommand.Origin origin, ClusterEvents.Field... data) {
         ClusterEvents.add(map, new ClusterEvents.Moment(index, atMillis, revision), name, about, origin, data);

@@ -17,6 +17,7 @@ import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
@@ -38,6 +39,9 @@ import java.util.stream.Stream;
 final class ConfigHandler {
     private static final Outcome ACKNOWLEDGED = new Outcome.Acknowledged();
 
+    /** Precedes every revision, so that a proposal without a check is refused if it needs one. */
+    private static final long NEVER_CHECKED = -1;
+
     private ConfigHandler() {}
 
     /** @param precondition on the revision of a schema */
@@ -48,6 +52,14 @@ final class ConfigHandler {
                     Propose propose,
                     Optional<RolloutPlan> plan,
                     UnchangedSince unchanged) -> propose(run, submission, propose, plan, Optional.of(unchanged));
+            case ConfigCommand.ProposeChecked checked ->
+                propose(
+                        run,
+                        submission,
+                        checked.proposal(),
+                        checked.plan(),
+                        checked.unchanged(),
+                        checked.checkedRevision());
             case CastVote vote -> vote(run, vote);
             case ConfigCommand.AbortProposal abort -> abort(run, abort);
             case ConfigCommand.PutSchema put -> SchemaHandler.put(run, submission.author(), put, precondition);
@@ -64,6 +76,16 @@ final class ConfigHandler {
             Propose propose,
             Optional<RolloutPlan> plan,
             Optional<UnchangedSince> unchanged) {
+        return propose(run, submission, propose, plan, unchanged, NEVER_CHECKED);
+    }
+
+    private static Outcome propose(
+            BatchContext run,
+            Submission submission,
+            Propose propose,
+            Optional<RolloutPlan> plan,
+            Optional<UnchangedSince> unchanged,
+            long checkedRevision) {
         List<String> voters =
                 Members.all(run.map()).stream().map(Members.Member::node).toList();
         int required = propose.quorum().of(voters.size());
@@ -87,7 +109,9 @@ final class ConfigHandler {
                 new Verdict.Pending(),
                 plan,
                 unchanged);
-        Optional<Outcome> refusal = refusal(run, proposal).or(() -> roomRefusal(run));
+        Optional<Outcome> refusal = refusal(run, proposal)
+                .or(() -> roomRefusal(run))
+                .or(() -> outdatedCheck(run, proposal, checkedRevision));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -155,7 +179,8 @@ final class ConfigHandler {
         if (voted.hasQuorum()) {
             Optional<Outcome> refusal = refusal(run, voted)
                     .or(() -> Locks.fenceRefusal(run.map(), voted.fences()))
-                    .or(() -> schemaRefusal(run, voted));
+                    .or(() -> schemaRefusal(run, voted))
+                    .or(() -> outdatedCheck(run, voted, voted.id()));
             if (refusal.isPresent()) {
                 end(run, voted, new Verdict.Refused(refusal.get()), List.of());
             } else {
@@ -174,6 +199,13 @@ final class ConfigHandler {
                 : Optional.of(new Outcome.Superseded("the schemas changed while the proposal was voted on"));
     }
 
+    /** @param validAt a revision at which the proposer's check of the applications' schemas is known to have held */
+    private static Optional<Outcome> outdatedCheck(BatchContext run, ConfigProposal proposal, long validAt) {
+        return run.hasApplicationSchemas() && ApplicationSchemas.isOutdated(run.map(), proposal.changes(), validAt)
+                ? Optional.of(ApplicationSchemas.CHECK_OUTDATED)
+                : Optional.empty();
+    }
+
     private static Outcome abort(BatchContext run, ConfigCommand.AbortProposal abort) {
         Optional<ConfigProposal> pending =
                 ConfigProposals.find(run.map(), abort.proposal()).filter(ConfigProposal::isPending);
@@ -184,6 +216,10 @@ final class ConfigHandler {
     }
 
     private static void commit(BatchContext run, ConfigProposal proposal) {
+        if (run.hasApplicationSchemas()) {
+            ApplicationSchemas.recordCommit(
+                    run.map(), proposal.changes(), proposal.plan().isPresent(), run.nextRevision());
+        }
         if (proposal.plan().isPresent()) {
             Verdict begun = new Verdict.Committed(run.nextRevision());
             end(

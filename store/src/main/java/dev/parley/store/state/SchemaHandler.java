@@ -4,6 +4,7 @@ import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand.DeleteSchema;
 import dev.parley.store.command.ConfigCommand.PutSchema;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -53,8 +54,17 @@ final class SchemaHandler {
     }
 
     private static boolean isNewerThan(BatchContext run, PutSchema put) {
+        if (!run.hasApplicationSchemas()) {
+            return isNewerThan(
+                    run, put, Keyspace.CONFIG, KeyRange.prefix(put.prefix().bytes()));
+        }
+        KeyRange range = new SchemaScope(put.prefix()).range();
+        return isNewerThan(run, put, Keyspace.CONFIG, range) || isNewerThan(run, put, Keyspace.CONFIG_TRAIL, range);
+    }
+
+    private static boolean isNewerThan(BatchContext run, PutSchema put, Keyspace keyspace, KeyRange range) {
         List<Key> newer = new ArrayList<>(1);
-        run.map().scan(Keyspace.CONFIG, KeyRange.prefix(put.prefix().bytes()), run.revision(), false, (path, live) -> {
+        run.map().scan(keyspace, range, run.revision(), false, (path, live) -> {
             if (live.modRevision() > put.judgedRevision()) {
                 newer.add(path);
             }

@@ -238,6 +238,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
                                 propose.unchanged().ranges().stream()
                                         .map(range -> Need.of(Verb.READ, AccessKind.CONFIG, range)))
                         .toList();
+            case ConfigCommand.ProposeChecked propose -> ofChecked(propose);
             // Nodes vote, and end what they proposed for somebody. No request makes these.
             case ConfigCommand.CastVote vote -> List.of();
             case ConfigCommand.AbortProposal abort -> List.of();
@@ -269,6 +270,21 @@ public record CommandNeeds(MapView view, long revision, String user) {
 
     private static Need ofSchema(Key prefix) {
         return Need.of(Verb.MANAGE, AccessKind.CONFIG, KeyRange.prefix(prefix.bytes()));
+    }
+
+    /** Whoever may only write values must not be able to loosen the rules for them. */
+    public static Need ofApplicationSchema(String application) {
+        return ofSchema(Key.of(application + "/"));
+    }
+
+    private static List<Need> ofChecked(ConfigCommand.ProposeChecked propose) {
+        List<Need> needs = new ArrayList<>(of(propose.proposal()));
+        propose.unchanged().stream()
+                .flatMap(unchanged -> unchanged.ranges().stream())
+                .forEach(range -> needs.add(Need.of(Verb.READ, AccessKind.CONFIG, range)));
+        ApplicationSchemas.redefinedBy(propose.proposal().changes())
+                .forEach(application -> needs.add(ofApplicationSchema(application)));
+        return needs;
     }
 
     private static List<Need> of(ProcessCommand command) {

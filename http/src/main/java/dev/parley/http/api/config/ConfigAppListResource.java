@@ -42,7 +42,7 @@ public final class ConfigAppListResource implements Resource {
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             Caller caller = request.caller();
             Map<String, List<String>> applications = new TreeMap<>();
-            for (String layer : layers(read)) {
+            for (String layer : layers(read, KeyRange.ALL)) {
                 if (caller.may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer))))) {
                     applications
                             .computeIfAbsent(LayerNames.applicationOf(layer), absent -> new ArrayList<>())
@@ -66,9 +66,9 @@ public final class ConfigAppListResource implements Resource {
     }
 
     /** Seeks from one layer to the next, so that the cost depends on the number of layers and not on their entries. */
-    private static List<String> layers(OpenRead read) {
+    static List<String> layers(OpenRead read, KeyRange range) {
         List<String> layers = new ArrayList<>();
-        KeyRange remaining = KeyRange.ALL;
+        KeyRange remaining = range;
         for (int seeks = 0; seeks < SEEKS_MAX; seeks++) {
             List<Key> first = new ArrayList<>(1);
             read.scan(Keyspace.CONFIG, remaining, false, (path, entry) -> !first.add(path));
@@ -79,7 +79,7 @@ public final class ConfigAppListResource implements Resource {
             prefix.filter(LayerNames::isLayer).ifPresent(layers::add);
             KeyRange passed = prefix.map(text -> KeyRange.prefix(Bytes.utf8(text)))
                     .orElseGet(() -> KeyRange.single(first.getFirst()));
-            remaining = new KeyRange(passed.end().orElseThrow(), Optional.empty());
+            remaining = new KeyRange(passed.end().orElseThrow(), range.end());
         }
         throw read.mark(Problem.of(
                 ProblemType.ANSWER_TOO_LARGE,

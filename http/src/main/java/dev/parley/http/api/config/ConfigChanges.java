@@ -22,11 +22,14 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.Submission;
 import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.view.ApplicationSchemas;
+import dev.parley.store.view.CommandNeeds;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import java.util.Comparator;
@@ -40,8 +43,9 @@ import java.util.function.Predicate;
  *
  * @param nanos a monotonic clock
  */
-public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
+public record ConfigChanges(ConfigProposer proposer, ApplicationGate applications, LongSupplier nanos) {
     static final String DRY_RUN = "dry_run";
+    static final String EFFECT = "effect";
 
     /** A dry run writes nothing. The paths in the body are checked when the body is read. */
     static final RouteRights RIGHTS = RouteRights.of((request, none) -> {
@@ -64,13 +68,34 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
                     .close();
         }
         requireValid(request.caller(), change);
-        var submission = headers.submission(change.command(), request, content);
-        ConfigProposer.Proposed proposed = proposer.on(request.replica()).propose(submission, change, start);
+        ConfigProposer.Proposed proposed = propose(request, headers, content, change, start);
         if (proposed.agreement() instanceof Agreement.Committed committed) {
             return new Agreed(committed, proposed.replayed());
         }
         Problem problem = problem(proposed.agreement(), asked(request.caller(), change.command()));
         throw proposed.replayed() ? problem.withHeader(Outcomes.REPLAY, "true") : problem;
+    }
+
+    /** Proposes the change again whenever another change has overtaken its check. Such a refusal is final, so no attempt applies twice. */
+    private ConfigProposer.Proposed propose(
+            ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change, long start) {
+        ApplicationSchemas.redefinedBy(change.changes())
+                .forEach(application -> request.caller().require(CommandNeeds.ofApplicationSchema(application)));
+        long deadline = start + change.timeout().toNanos();
+        for (long attempt = 0; ; attempt++) {
+            long part = attempt;
+            Submission submission = applications.admit(
+                    request, change, deadline, command -> headers.part(command, request, content, part));
+            ConfigProposer.Proposed proposed = proposer.on(request.replica()).propose(submission, change, start);
+            if (!proposed.needsNewCheck()) {
+                return proposed;
+            }
+            if (nanos.getAsLong() - deadline >= 0) {
+                throw Problem.of(
+                        ProblemType.TIMED_OUT, "Other changes of the same applications kept overtaking this change.");
+            }
+            requireValid(request.caller(), change);
+        }
     }
 
     /** Checks a change against the newest state and this node's validators, without proposing it. */
@@ -84,8 +109,14 @@ public record ConfigChanges(ConfigProposer proposer, LongSupplier nanos) {
             if (change.refusal(read.view(), read.revision()).orElse(null) instanceof Outcome.Refused why) {
                 throw Outcomes.problem(why, read.revision(), asked(request.caller(), change.command()));
             }
+            ProposedLayers layers = applications.layers(
+                    request, read, change, nanos.getAsLong() + change.timeout().toNanos());
+            applications.requireValid(request, read, change, layers);
             JsonWriter json = new JsonWriter(512).object();
             paths(json, change.changes());
+            if (request.someParams(List.of(EFFECT)).flag(EFFECT)) {
+                new ChangeEffect(layers, json).write(change.changes());
+            }
             return Answer.json(200, json.end()).revision(read.revision());
         }
     }

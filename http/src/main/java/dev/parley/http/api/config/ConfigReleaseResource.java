@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /** {@code /v1/config-releases} and {@code /v1/config-rollbacks}: several entries in one agreement, all or none. */
 public final class ConfigReleaseResource implements Resource {
     private static final List<String> RELEASE_PARAMETERS = Stream.concat(
-                    ConfigResource.WRITE_PARAMETERS.stream(), Stream.of(ConfigChanges.DRY_RUN))
+                    ConfigResource.WRITE_PARAMETERS.stream(), Stream.of(ConfigChanges.DRY_RUN, ConfigChanges.EFFECT))
             .toList();
 
     private final ConfigChanges agreements;
@@ -71,6 +71,9 @@ public final class ConfigReleaseResource implements Resource {
         });
         if (params.flag(ConfigChanges.DRY_RUN)) {
             return agreements.dryRun(request, release.proposal(request, params, Optional.empty()));
+        }
+        if (params.flag(ConfigChanges.EFFECT)) {
+            throw Problem.parameter(ConfigChanges.EFFECT, "effect needs dry_run=true.");
         }
         return agree(request, params, companions, content, release, release.changes());
     }

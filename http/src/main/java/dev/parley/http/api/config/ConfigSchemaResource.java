@@ -25,30 +25,38 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.Texts;
 import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigSchemas;
+import dev.parley.store.view.Rollouts;
 import io.javalin.http.Context;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** {@code /v1/config-schemas/<prefix>}: by which JSON Schema the members judge values. */
 public final class ConfigSchemaResource implements Resource {
     private static final RouteRights PREFIX_RIGHTS = RouteRights.of((request, prefix) -> List.of(Need.of(
             RouteRights.adminVerb(request),
             AccessKind.CONFIG,
-            KeyRange.prefix(PathKeys.ofPath(prefix).bytes()))));
+            new SchemaScope(PathKeys.ofPath(prefix)).writtenRange())));
 
     private static final int PATHS_TOLD_MAX = 100;
+    private static final int PATHS_IN_DETAIL_MAX = 5;
+    private static final int RULE_CHARS_MAX = 200;
 
     private final ConfigChecker judge;
     private final LongSupplier nanos;
@@ -148,29 +156,48 @@ public final class ConfigSchemaResource implements Resource {
     /** @return the revision as of which every value holds */
     private long judge(ApiRequest request, Key prefix, Bytes schema, Duration timeout) {
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
-            List<Key> violating = new ArrayList<>();
-            read.scan(Keyspace.CONFIG, KeyRange.prefix(prefix.bytes()), false, (path, live) -> {
-                if (!judge.faultsBy(schema, path, ConfigEntry.of(live).json(), ConfigChanges.mayOpen(request.caller()))
-                        .isEmpty()) {
-                    violating.add(path);
-                }
-                return violating.size() < PATHS_TOLD_MAX;
-            });
+            Caller caller = request.caller();
+            Map<Key, String> violating = violations(read, caller, new SchemaScope(prefix), schema);
             if (!violating.isEmpty()) {
-                throw read.mark(Problem.of(
-                                ProblemType.SCHEMA_VIOLATED,
-                                "Values that are there violate the schema; force=true attaches it all the same.")
+                violating.keySet().removeIf(path -> !caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
+                throw read.mark(Problem.of(ProblemType.SCHEMA_VIOLATED, describe(violating))
                         .with(json -> {
                             json.name("paths").array();
-                            Caller caller = request.caller();
-                            violating.stream()
-                                    .filter(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)))
-                                    .forEach(path -> json.text(path.toString()));
+                            violating.keySet().forEach(path -> json.text(path.toString()));
                             caller.markFiltered(json.endArray(), AccessKind.CONFIG);
                         }));
             }
             return Math.max(1, read.revision());
         }
+    }
+
+    /** The first broken rule of each entry whose stable value, or whose value in a roll-out, violates the schema. */
+    private Map<Key, String> violations(OpenRead read, Caller caller, SchemaScope scope, Bytes schema) {
+        Map<Key, String> rules = new TreeMap<>();
+        BiConsumer<Key, Bytes> check =
+                (path, json) -> judge.faultsIn(scope, schema, path, json, ConfigChanges.mayOpen(caller))
+                        .forEach(fault -> rules.putIfAbsent(path, fault.rule()));
+        read.scan(Keyspace.CONFIG, scope.range(), false, (path, live) -> {
+            check.accept(path, ConfigEntry.of(live).json());
+            return rules.size() < PATHS_TOLD_MAX;
+        });
+        read.scan(Keyspace.CONFIG_TRAIL, scope.range(), false, (path, trail) -> {
+            // The state machine refuses a schema while a path with its literal prefix is being rolled out.
+            if (!scope.matchesLiterally(path)) {
+                Rollouts.stagedValue(read.view(), path, read.revision()).ifPresent(json -> check.accept(path, json));
+            }
+            return rules.size() < PATHS_TOLD_MAX;
+        });
+        return rules;
+    }
+
+    private static String describe(Map<Key, String> rules) {
+        String named = rules.entrySet().stream()
+                .limit(PATHS_IN_DETAIL_MAX)
+                .map(rule -> rule.getKey() + ": " + Texts.shortened(rule.getValue(), RULE_CHARS_MAX) + "; ")
+                .collect(Collectors.joining());
+        return named + (rules.size() > PATHS_IN_DETAIL_MAX ? "and others; " : "")
+                + "force=true attaches the schema despite the existing values.";
     }
 
     private Answer delete(Context ctx) {

@@ -19,7 +19,7 @@ import java.util.function.LongConsumer;
 
 /** Reads prefixes of the configuration from one snapshot, up to a limit on their total size. */
 final class LayerReader {
-    private static final int BYTES_MAX = 8 << 20;
+    static final int BYTES_MAX = 8 << 20;
 
     /** Roughly how much heap a stored byte takes while it is parsed, merged and rendered. */
     private static final int HEAP_PER_BYTE = 20;
@@ -75,13 +75,17 @@ final class LayerReader {
                 stored.put(prefix.utf8(), entries);
             }
         }
-        reserveHeap.accept(Math.min(reader.bytes * HEAP_PER_BYTE, HEAP_BYTES_MAX));
+        reserveHeap.accept(heapToMerge(reader.bytes));
         Merged byPath = merge(stored);
         if (!byPath.config().dependsOnEntryOrder()) {
             return byPath;
         }
         stored.values().forEach(entries -> entries.sort(Comparator.comparingLong(Entry::revision)));
         return merge(stored);
+    }
+
+    static long heapToMerge(long storedBytes) {
+        return Math.min(storedBytes * HEAP_PER_BYTE, HEAP_BYTES_MAX);
     }
 
     private static Merged merge(Map<String, List<Entry>> stored) {

@@ -7,6 +7,7 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerStack;
+import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -19,9 +20,11 @@ import dev.parley.store.data.Version;
 import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * Remembers recent merges, because a change makes every instance of an application read the same layers at the same moment. Thread-safe.
@@ -121,6 +124,13 @@ final class MergeCache {
                 .map(layer -> Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer.prefix()))))
                 .toList();
         var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
-        return new Result(layers, DigestReads.digest(merged.layers()), needs, withSecrets, merged.heapBytes());
+        return new Result(layers, etag(merged.layers()), needs, withSecrets, merged.heapBytes());
+    }
+
+    /** Nodes that merge by different rules give different bodies for the same layers, so their tags must differ during an upgrade. */
+    private static String etag(List<ConfigLayer> layers) {
+        var rules = new ConfigLayer("rules " + MergedConfig.RULES_VERSION, Map.of());
+        return DigestReads.digest(
+                Stream.concat(Stream.of(rules), layers.stream()).toList());
     }
 }

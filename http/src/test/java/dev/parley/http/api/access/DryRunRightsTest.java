@@ -1,6 +1,7 @@
 package dev.parley.http.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,45 @@ class DryRunRightsTest {
             assertEquals(
                     200,
                     enforced.send(release("", "app/a", ",\"unchanged\":{\"prefixes\":[\"app/" + since), writer)
+                            .status());
+        }
+    }
+
+    @Test
+    void schemasAndEffectsRevealNoLayerThatTheCallerMayNotRead() {
+        try (EnforcedServer enforced = new EnforcedServer()) {
+            enforced.server().node().useNewestFormat();
+            String admin = enforced.user("owner", "read config *", "write config *", "manage config *");
+            String schema = "{\"not\":{\"required\":[\"x\"]}}";
+            assertEquals(
+                    201, enforced.send("PUT /v1/config/hidden/prod/k 1", admin).status());
+            assertEquals(
+                    201,
+                    enforced.send("PUT /v1/config/hidden/_schema " + schema, admin)
+                            .status());
+
+            String writer = enforced.user("writer", "read config *", "write config *");
+            assertEquals(
+                    403,
+                    enforced.send("DELETE /v1/config/hidden/_schema", writer).status());
+            String schemaReader = enforced.user("schema-reader", "read config hidden/_schema");
+            assertEquals(
+                    403,
+                    enforced.send(release("?dry_run=true", "hidden/_schema", "").replace(":1}", ":{}}"), schemaReader)
+                            .status());
+
+            String platform = enforced.user("platform", "read config application/*", "write config application/*");
+            var refused = enforced.send(release("", "application/_base/x", ""), platform);
+            assertTrue(refused.status() == 422 && !refused.body().contains("hidden"), refused.body());
+            assertEquals(
+                    "{\"affected\":[],\"unaffected\":0,\"omitted\":2}",
+                    enforced.send(release("?dry_run=true&effect=true", "application/_base/y", ""), platform)
+                            .json()
+                            .path("effect")
+                            .toString());
+            assertEquals(
+                    200,
+                    enforced.send(release("", "application/_base/y", ""), platform)
                             .status());
         }
     }

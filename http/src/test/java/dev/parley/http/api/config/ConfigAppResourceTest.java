@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.Bytes;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +76,17 @@ class ConfigAppResourceTest {
         String known = knowing(PROD);
         set("orders/prod/db/pool", "1");
         assertEquals("{\"db.pool\":1}", server.get(PROD, known).body());
+    }
+
+    @Test
+    void theTagOfAReleaseThatMergedByOtherRulesIsNotConfirmed() {
+        set("orders/prod/http_proxy", "1");
+        String released =
+                DigestReads.digest(List.of(new ConfigLayer("orders/prod/", Map.of("http_proxy", Bytes.utf8("1")))));
+        assertEquals(
+                200,
+                server.get(PROD + "&as=env", "If-None-Match: \"" + released + "\"")
+                        .status());
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.parley.http.cli.config;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.CommandGroup;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
@@ -56,9 +57,16 @@ public final class SchemaCommands extends CommandGroup {
 
         @Override
         public void run() {
-            NodeAnswer response =
-                    ask("PUT", path(prefix) + (force ? "?force=true" : ""), content(spec, 1, schema), JSON);
-            print(response, response.json().path("revision").asText());
+            try {
+                NodeAnswer response =
+                        ask("PUT", path(prefix) + (force ? "?force=true" : ""), content(spec, 1, schema), JSON);
+                print(response, response.json().path("revision").asText());
+            } catch (CommandFailure failure) {
+                throw failure.status() == 409
+                        ? failure.withMessage(
+                                String.valueOf(failure.getMessage()).replace("force=true", "--force"))
+                        : failure;
+            }
         }
     }
 

@@ -1,0 +1,46 @@
+package dev.parley.coordination.config;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.store.config.SchemaScope;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the values of an entry that the schema of a prefix covers under another spelling: the entry itself, or members of an object. */
+final class CoveredValues {
+    private static final ObjectReader READER =
+            ExactNumbers.mapper(new JsonFactory()).build().reader();
+
+    private CoveredValues() {}
+
+    static List<JsonNode> of(SchemaScope scope, String path, Bytes json) {
+        List<JsonNode> covered = new ArrayList<>();
+        if (scope.endsInLayerOf(path)) {
+            collect(scope, path, parse(json), covered);
+        }
+        return covered;
+    }
+
+    static JsonNode parse(Bytes json) {
+        try {
+            return READER.readTree(json.unsafeArray());
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
+    }
+
+    private static void collect(SchemaScope scope, String path, JsonNode value, List<JsonNode> covered) {
+        if (scope.matchesSpelling(path)) {
+            covered.add(value);
+        } else if (path.length() < Key.SIZE_BYTES_MAX) {
+            value.properties()
+                    .forEach(member -> collect(scope, path + "/" + member.getKey(), member.getValue(), covered));
+        }
+    }
+}

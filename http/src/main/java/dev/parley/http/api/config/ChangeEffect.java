@@ -1,0 +1,113 @@
+package dev.parley.http.api.config;
+
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.ProfileEffect;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Texts;
+import dev.parley.store.view.ApplicationSchemas;
+import java.util.List;
+import java.util.Set;
+
+/** Writes the member {@code effect} of a dry run: the profiles of applications that would get other values outside of any roll-out. */
+final class ChangeEffect {
+    private static final int PROFILES_MAX = 20_000;
+    private static final int TEXTS_PER_LIST_MAX = 20;
+    private static final int TEXT_CHARS_MAX = 500;
+    private static final int CHARS_MAX = 2 << 20;
+    private static final List<Long> PROPOSED = List.of(ProposedLayers.PROPOSAL);
+
+    private final ProposedLayers layers;
+    private final JsonWriter json;
+    private int listed;
+    private long chars;
+    private int unaffected;
+    private int omitted;
+
+    ChangeEffect(ProposedLayers layers, JsonWriter json) {
+        this.layers = layers;
+        this.json = json;
+    }
+
+    void write(List<ConfigChange> changes) {
+        json.name("effect").object().name("affected").array();
+        for (String application : applications(changes)) {
+            layers.distinctProfilesOf(application, PROPOSED::contains).forEach(profile -> add(application, profile));
+        }
+        json.endArray()
+                .name("unaffected")
+                .number(unaffected)
+                .name("omitted")
+                .number(omitted)
+                .end();
+    }
+
+    private Set<String> applications(List<ConfigChange> changes) {
+        Set<String> applications = ApplicationSchemas.touchedBy(changes);
+        if (applications.contains(LayerNames.SHARED)) {
+            applications.addAll(layers.storedApplications());
+        }
+        // The shared layers count as an application only while no other application exists.
+        if (applications.size() > 1) {
+            applications.remove(LayerNames.SHARED);
+        }
+        return applications;
+    }
+
+    private void add(String application, String profile) {
+        List<String> prefixes = LayerNames.prefixes(List.of(application), List.of(profile));
+        if (!layers.changesOf(prefixes).contains(ProposedLayers.PROPOSAL)) {
+            return;
+        }
+        if (listed == PROFILES_MAX
+                || chars > CHARS_MAX
+                || !layers.missingPermissions(prefixes).isEmpty()
+                || !layers.mayList(application)) {
+            omitted++;
+            return;
+        }
+        ProfileEffect effect = effect(prefixes);
+        if (effect.isEmpty()) {
+            unaffected++;
+            return;
+        }
+        listed++;
+        json.object()
+                .name("application")
+                .text(application)
+                .name("profile")
+                .text(profile)
+                .name("differences")
+                .number(effect.differences());
+        writeTexts("added", effect.added());
+        writeTexts("changed", effect.changed());
+        writeTexts("removed", effect.removed());
+        writeTexts("problems", effect.problems());
+        writeTexts("warnings", effect.warnings());
+        json.end();
+    }
+
+    private ProfileEffect effect(List<String> prefixes) {
+        try {
+            return layers.withMerged(
+                    prefixes,
+                    PROPOSED,
+                    after -> layers.withMerged(prefixes, List.of(), before -> ProfileEffect.between(before, after)));
+        } catch (UnrepresentableConfig tooLarge) {
+            return ProfileEffect.undeliverable(tooLarge.sentence());
+        }
+    }
+
+    private void writeTexts(String name, List<String> texts) {
+        json.name(name).array();
+        texts.stream()
+                .limit(TEXTS_PER_LIST_MAX)
+                .map(text -> Texts.shortened(text, TEXT_CHARS_MAX))
+                .forEach(text -> {
+                    chars += text.length();
+                    json.text(text);
+                });
+        json.endArray();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.parley.http.appconfig;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.config.ConfigChecker;
+import dev.parley.coordination.config.DocumentSchema;
+import dev.parley.coordination.config.SchemaOutline;
+import dev.parley.http.message.JsonReader;
+import dev.parley.store.data.Bytes;
+import java.util.List;
+import java.util.Optional;
+
+/** The JSON Schema of a whole application, which applies to the merged layers of each profile. Not thread-safe. */
+public final class ApplicationSchema {
+    /** The keyword that lists the profiles with which instances run, such as {@code ["dev", "prod,eu"]}. */
+    public static final String PROFILES = "x-profiles";
+
+    private static final int LISTED_PROFILES_MAX = 1_000;
+
+    /**
+     * @param keys as the schema spells them; empty if the violation concerns the whole configuration
+     * @param path of the entry with the invalid value; empty if the value is missing
+     */
+    public record Violation(List<String> keys, Optional<String> path, String rule) {
+        /** The key and the rule. */
+        public String text() {
+            return keys.stream()
+                    .reduce(PropertyNames::join)
+                    .map(name -> name + ": " + rule)
+                    .orElse(rule);
+        }
+    }
+
+    private final DocumentSchema compiled;
+    private final SchemaOutline outline;
+    private final List<List<String>> profiles;
+
+    /** @param schema without a {@link #malformation} */
+    public ApplicationSchema(ConfigChecker checker, Bytes schema) {
+        JsonNode json = JsonReader.stored(schema);
+        compiled = checker.documentSchema(schema);
+        outline = SchemaOutline.of(json);
+        profiles =
+                json.path(PROFILES).valueStream().map(ApplicationSchema::names).toList();
+    }
+
+    /** Why the JSON cannot be the schema of an application; empty if it can. */
+    public static Optional<String> malformation(ConfigChecker checker, Bytes schema) {
+        JsonNode listed = JsonReader.stored(schema).path(PROFILES);
+        boolean isValid = listed.isArray()
+                && !listed.isEmpty()
+                && listed.size() <= LISTED_PROFILES_MAX
+                && listed.valueStream()
+                        .map(ApplicationSchema::names)
+                        .allMatch(names -> names.size() <= LayerNames.PROFILES_MAX
+                                && names.stream().allMatch(LayerNames::isProfile));
+        return listed.isMissingNode() || isValid
+                ? checker.documentMalformation(schema)
+                : Optional.of(PROFILES + " must be a list of 1 to " + LISTED_PROFILES_MAX
+                        + " profiles, such as [\"dev\", \"prod,eu\"]");
+    }
+
+    private static List<String> names(JsonNode profiles) {
+        return List.of(profiles.asText().split(",", -1));
+    }
+
+    /** The combinations of profiles that {@link #PROFILES} lists; empty without that keyword. */
+    public List<List<String>> profiles() {
+        return profiles;
+    }
+
+    /**
+     * @param config with its secrets sealed
+     * @param isComplete false if no instance runs with just these layers, so that keys may be missing
+     * @throws UnrepresentableConfig if the configuration is too large to be checked
+     */
+    public List<Violation> violations(MergedConfig config, boolean isComplete) {
+        return SchemaDocument.allOf(config, outline).stream()
+                .flatMap(document -> compiled.violations(document.json(), isComplete).stream()
+                        .map(found -> new Violation(
+                                found.keys(),
+                                document.sourceOf(found.keys()).map(Property.Source::path),
+                                found.rule())))
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.parley.store.config;
+
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The paths to which the schema of a prefix applies. A segment {@code *} of the prefix stands for any one segment. If the prefix ends
+ * inside a layer, the schema also applies to the other spellings under which an application would get the same name.
+ */
+public final class SchemaScope {
+    private static final int LAYER_SEGMENTS = 2;
+
+    private final String prefix;
+    private final List<String> segments;
+
+    public SchemaScope(Key prefix) {
+        this.prefix = prefix.toString();
+        this.segments = List.of(this.prefix.split("/", -1));
+    }
+
+    /** The paths that the prefix can match as they are written. */
+    public KeyRange writtenRange() {
+        return rangeOf(segments.size());
+    }
+
+    /** The entries that can hold a value to which the schema applies. */
+    public KeyRange range() {
+        return rangeOf(LAYER_SEGMENTS);
+    }
+
+    private KeyRange rangeOf(int segmentsMax) {
+        List<String> fixed = segments.stream()
+                .limit(segmentsMax)
+                .takeWhile(segment -> !segment.equals("*"))
+                .toList();
+        return KeyRange.prefix(Bytes.utf8(
+                fixed.size() == segments.size()
+                        ? prefix
+                        : fixed.stream().map(segment -> segment + "/").collect(Collectors.joining())));
+    }
+
+    public boolean matchesLiterally(Key path) {
+        return path.toString().startsWith(prefix);
+    }
+
+    /** Whether the path begins with the prefix, for some value of each star. */
+    public boolean matches(String path) {
+        return path.startsWith(resolvedFor(path));
+    }
+
+    /** Whether the path is in the layer of the prefix, and spells a name that the prefix covers. */
+    public boolean matchesSpelling(String path) {
+        int start = startOfName(path);
+        if (start < 0) {
+            return false;
+        }
+        boolean isFolder = prefix.endsWith("/");
+        String resolved = resolvedFor(path);
+        String wanted = resolved.substring(start, resolved.length() - (isFolder ? 1 : 0))
+                .replace('/', '.');
+        String name = path.substring(start).replace('/', '.');
+        String relaxed = Spellings.relaxed(wanted);
+        // Spring reads max-size from both MAX_SIZE and MAXSIZE.
+        Stream<String> variables = Stream.of(wanted, relaxed).map(Spellings::variable);
+        String variable = Spellings.variable(name);
+        if (isFolder) {
+            return Spellings.relaxed(name).startsWith(relaxed + ".")
+                    || (name.equals(variable) && variables.anyMatch(each -> variable.startsWith(each + "_")));
+        }
+        return Spellings.relaxed(name).equals(relaxed) || variables.anyMatch(variable::equals);
+    }
+
+    /** Whether the prefix ends inside the layer of the path, so that it can cover a member of an object at that path. */
+    public boolean endsInLayerOf(String path) {
+        return startOfName(path) >= 0;
+    }
+
+    private int startOfName(String path) {
+        String resolved = resolvedFor(path);
+        int start = resolved.indexOf('/', resolved.indexOf('/') + 1) + 1;
+        return start > 0 && start < resolved.length() && path.regionMatches(0, resolved, 0, start) ? start : -1;
+    }
+
+    /** The prefix with each star replaced by the path's segment. */
+    private String resolvedFor(String path) {
+        if (!segments.contains("*")) {
+            return prefix;
+        }
+        String[] actual = path.split("/", -1);
+        return IntStream.range(0, segments.size())
+                .mapToObj(i -> segments.get(i).equals("*") && i < actual.length ? actual[i] : segments.get(i))
+                .collect(Collectors.joining("/"));
+    }
+}
