@@ -234,7 +234,7 @@ schemas:
   ChangeEffect:
     affected: The profiles that would get other values, or that have a problem or a new warning
     unaffected: How many profiles include a changed layer and would keep their values
-    omitted: How many profiles were not examined, because the caller may not read them or the list is full
+    omitted: How many profiles were not examined, because the caller may not read them or a limit on size or time was reached
   ProfileEffect:
     application: The name of the application
     profile: The name of the profile

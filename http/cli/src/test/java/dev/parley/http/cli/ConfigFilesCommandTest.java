@@ -114,6 +114,8 @@ final class ConfigFilesCommandTest {
               + db/pool  10
             orders-prod.yml -> orders/prod/
               + db/pool  20
+            effect on applications
+              orders (default, prod)  + db.pool, + log.level
             3 to add, 0 to change, 0 to delete, as of revision\s""" + before + "\n", "skipped .gitlab-ci.yml\nskipped README.md\nskipped old/\n"),
                 config("plan", files, "--profiles", "prod"));
         failsWithoutAChange(1, "the files differ", "plan", files, "--profiles", "prod", "--exit-code");
@@ -197,7 +199,9 @@ final class ConfigFilesCommandTest {
         String file = write("a.yml", "k: no");
         String plan = """
             {"revision":%d,"add":0,"change":1,"delete":0,"layers":[{"prefix":"a/_base/","files":["a.yml"],"entries":\
-            [{"type":"change","path":"k","from":true,"file":"a.yml","to":false}]}],"skipped":[],"unfilled":[],\
+            [{"type":"change","path":"k","from":true,"file":"a.yml","to":false}]}],\
+            "effect":{"affected":[{"application":"a","profile":"default","differences":1,"added":[],"changed":["k"],"removed":[],\
+            "problems":[],"warnings":[]}],"unaffected":0,"omitted":0},"skipped":[],"unfilled":[],\
             "warnings":["a.yml, line 1: no is read as false; quote it to keep the text"]}""".formatted(server.revision());
 
         assertEquals(new Result(0, plan + "\n", ""), config("plan", file, "--json"));
@@ -266,6 +270,66 @@ final class ConfigFilesCommandTest {
         for (String command : List.of("plan", "apply")) {
             failsWithoutAChange(1, "\n  a-prod.yml: db/pool: ", command, directory.toString(), "--profiles", "prod");
         }
+    }
+
+    @Test
+    void aPlanOfASharedLayerNamesTheProfilesThatGetAnotherValue() throws IOException {
+        server.put("/v1/config/a/prod/level", "1");
+        server.put("/v1/config/b/_base/level", "1");
+        server.put("/v1/config/c/_base/x-y", "1");
+        server.put("/v1/config/c/_base/x.y", "2");
+        Result plan = config("plan", write("application.yml", "level: 2"));
+        assertTrue(plan.out().contains("""
+            effect on applications
+              a (default)  + level
+              c (default)  + level, cannot be delivered
+              no value changes in 2 profiles
+            """), plan::toString);
+        assertTrue(plan.err().contains("c/_base/x-y and c/_base/x.y would both be called X_Y"), plan::toString);
+    }
+
+    @Test
+    void aSchemaFileIsAppliedInOneReleaseWithTheValuesThatItRequires() throws IOException {
+        String[] apply = {"apply", directory.toString(), "--profiles", "dev,prod"};
+        write("a.schema.json", "{\"required\":[\"url\"]}");
+        write("a-dev.yml", "url: d");
+        write("a-prod.yml", "pool: 1");
+        failsWithoutAChange(1, "a-prod.yml: url: a, profile prod: url: required", apply);
+        write("a-prod.yml", "url: p");
+        String revision = (server.revision() + 2) + "\n";
+        assertEquals(revision, succeeds(apply));
+        assertEquals(revision, succeeds(apply));
+        failsWithoutAChange(1, "a.schema.json", "delete", "a/prod/url");
+    }
+
+    @Test
+    void aSchemaThatExistingValuesViolateIsRefusedWithTheirPathsAndTheFlag() {
+        server.put("/v1/config/a/prod/k", "true");
+        failsWithoutAChange(
+                1,
+                "a/prod/k: $: boolean found, integer expected; --force",
+                "schema",
+                "set",
+                "a/",
+                "{\"type\":\"integer\"}");
+    }
+
+    @Test
+    void numericKeysOfAMapAreNotTheTailOfAList() throws IOException {
+        succeeds("apply", write("a.properties", "page[404]=a"));
+        succeeds("apply", write("a.properties", "page[503]=b"));
+        assertEquals("{\"a/_base/page[404]\":\"a\",\"a/_base/page[503]\":\"b\"}", stored());
+    }
+
+    @Test
+    void moreLayersThanOneConditionCanNameAreOneRelease() throws IOException {
+        List<String> profiles = IntStream.range(0, 101).mapToObj(i -> "p" + i).toList();
+        for (int i = 0; i < 10; i++) {
+            write("a" + i + ".yml", "k: 1\nspring.config.activate.on-profile: " + String.join(",", profiles));
+        }
+        String revision = (server.revision() + 2) + "\n";
+        assertEquals(revision, succeeds("apply", directory.toString()));
+        assertEquals(revision, succeeds("apply", directory.toString()));
     }
 
     @Test

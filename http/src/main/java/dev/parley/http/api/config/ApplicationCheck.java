@@ -190,11 +190,17 @@ final class ApplicationCheck {
                     "The change violates the schema of an application in a layer that you may not read."));
             return;
         }
+        boolean deletesProfile =
+                !violation.keys().isEmpty() && layers.isEmptied(LayerNames.prefix(application, profiles.getLast()));
+        String hint = deletesProfile
+                ? "; to delete the profile, list the others in the schema's " + ApplicationSchema.PROFILES
+                : "";
         String during = rollouts.stream().map(id -> ", with roll-out " + id).collect(Collectors.joining());
         faults.add(new Fault(
                 path,
                 application + ", profile " + String.join(",", profiles) + during + ": "
-                        + Texts.shortened(violation.text(), RULE_CHARS_MAX) + " (" + application + ".schema.json)"));
+                        + Texts.shortened(violation.text(), RULE_CHARS_MAX) + " (" + application + ".schema.json)"
+                        + hint));
     }
 
     private boolean maySee(Key path) {

@@ -4,6 +4,7 @@ import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.ProfileEffect;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Texts;
 import dev.parley.store.view.ApplicationSchemas;
@@ -67,7 +68,14 @@ final class ChangeEffect {
             omitted++;
             return;
         }
-        ProfileEffect effect = effect(prefixes);
+        ProfileEffect effect;
+        try {
+            effect = effect(prefixes);
+        } catch (Problem outOfTimeOrMemory) {
+            // The effect is only advice, so a valid change must not fail because of it.
+            omitted++;
+            return;
+        }
         if (effect.isEmpty()) {
             unaffected++;
             return;

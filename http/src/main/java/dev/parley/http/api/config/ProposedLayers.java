@@ -179,6 +179,12 @@ final class ProposedLayers {
         }
     }
 
+    /** Whether the proposal deletes the last entry of a layer. */
+    boolean isEmptied(String prefix) {
+        return !stable(prefix).isEmpty()
+                && layer(prefix, List.of(PROPOSAL)).entries().isEmpty();
+    }
+
     private static long storedBytes(ConfigLayer layer) {
         return layer.entries().entrySet().stream()
                 .mapToLong(entry -> layer.prefix().length()

@@ -63,6 +63,7 @@ final class ApplicationGateTest {
         rejected(cause, post("releases", "{'changes':[" + deletion + "]}"));
         rejected(cause, post("releases?dry_run=true", "{'changes':[" + deletion + "]}"));
         rejected(cause, rollOut(deletion));
+        rejected("to delete the profile", server.delete("/v1/config/shop/prod/url"));
         rejected(cause, post("rollbacks", "{'prefix':'shop/prod/','revision':" + before + "}"));
         accepted(post("rollbacks", "{'prefix':'shop/','revision':" + before + "}"));
     }

@@ -55,6 +55,7 @@ public final class ApplyCommand extends FilesCommand {
             printUnchanged(plan, stages.isPresent());
             return;
         }
+        dryRun(plan, since);
         ObjectNode body = plan.release(since);
         stages.ifPresent(body::setAll);
         if (!comment.isEmpty()) {

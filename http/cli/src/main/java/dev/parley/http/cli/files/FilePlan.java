@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.files.StoredLayer.EntryWrite;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Bytes;
@@ -14,18 +15,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The differences between the files and all the layers that they name.
  *
+ * @param schemas those that differ
  * @param revision at which the layers were read
  */
-record FilePlan(List<LayerDiff> layers, long revision) {
+record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, long revision) {
+    FilePlan(List<LayerDiff> layers, long revision) {
+        this(layers, List.of(), revision);
+    }
+
     long count(LayerDiff.Kind kind) {
         return layers.stream()
-                .flatMap(layer -> layer.items().stream())
-                .filter(item -> item.kind() == kind)
-                .count();
+                        .flatMap(layer -> layer.items().stream())
+                        .filter(item -> item.kind() == kind)
+                        .count()
+                + schemas.stream().filter(schema -> schema.kind() == kind).count();
     }
 
     boolean hasChanges() {
@@ -41,10 +49,11 @@ record FilePlan(List<LayerDiff> layers, long revision) {
     ObjectNode release(long since) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         ArrayNode changes = body.putArray("changes");
-        ArrayNode prefixes = body.putObject("unchanged").put("since", since).putArray("prefixes");
+        comparedPrefixes()
+                .forEach(body.putObject("unchanged").put("since", since).putArray("prefixes")::add);
         long bytes = 0;
         for (LayerDiff layer : layers) {
-            prefixes.add(layer.files().prefix());
+
             for (EntryWrite write : layer.writes()) {
                 ObjectNode change = changes.addObject().put("path", checkedPath(layer, write.path()));
                 write.value().ifPresentOrElse(value -> change.set("value", value), () -> change.put("delete", true));
@@ -53,18 +62,18 @@ record FilePlan(List<LayerDiff> layers, long revision) {
                         .orElse(0);
             }
         }
+        for (SchemaChange schema : schemas) {
+            JsonNode value = schema.wanted().schema();
+            changes.addObject().put("path", schema.path()).set("value", value);
+            bytes += Bytes.utf8(value.toString()).size();
+        }
         if (changes.size() > Limits.CHANGES_PER_PROPOSAL_MAX || bytes > Limits.VALUE_BYTES_MAX) {
             throw new ConfigException("the files make " + changes.size() + " changes with " + bytes
                     + " bytes of values, but a release holds at most " + Limits.CHANGES_PER_PROPOSAL_MAX
                     + " changes and " + Limits.VALUE_BYTES_MAX
                     + " bytes; apply fewer files at a time. The largest part comes from " + largestOrigin());
         }
-        if (layers.size() > Limits.UNCHANGED_PREFIXES_MAX) {
-            throw new ConfigException(
-                    layers.get(Limits.UNCHANGED_PREFIXES_MAX).files().origin() + ": a release covers at most "
-                            + Limits.UNCHANGED_PREFIXES_MAX + " layers, but the files name " + layers.size()
-                            + "; apply fewer files at a time");
-        }
+
         return body;
     }
 
@@ -78,6 +87,22 @@ record FilePlan(List<LayerDiff> layers, long revision) {
             }
         }
         return Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    /** If the layers are too many for one condition, the condition covers their whole applications, or else everything. */
+    private List<String> comparedPrefixes() {
+        List<String> exact = Stream.concat(
+                        layers.stream().map(layer -> layer.files().prefix()),
+                        schemas.stream().map(SchemaChange::path))
+                .toList();
+        if (exact.size() <= Limits.UNCHANGED_PREFIXES_MAX) {
+            return exact;
+        }
+        List<String> applications = exact.stream()
+                .map(prefix -> LayerNames.applicationOf(prefix) + "/")
+                .distinct()
+                .toList();
+        return applications.size() <= Limits.UNCHANGED_PREFIXES_MAX ? applications : List.of("");
     }
 
     private static String checkedPath(LayerDiff layer, String entry) {
@@ -100,6 +125,11 @@ record FilePlan(List<LayerDiff> layers, long revision) {
                     String entry = path.substring(layer.files().prefix().length());
                     return layer.originOf(entry) + ": " + entry + ": "
                             + error.path("rule").asText();
-                });
+                })
+                .or(() -> schemas.stream()
+                        .filter(schema -> schema.path().equals(path))
+                        .findFirst()
+                        .map(schema -> schema.wanted().file() + ": "
+                                + error.path("rule").asText()));
     }
 }

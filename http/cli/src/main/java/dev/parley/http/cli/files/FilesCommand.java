@@ -10,10 +10,8 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
@@ -34,6 +32,7 @@ abstract class FilesCommand extends AskingCommand {
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<UnfilledLayer> unfilled = new ArrayList<>();
     private List<String> skipped = List.of();
+    private PlanEffect effect = PlanEffect.UNKNOWN;
 
     /** The revision of the first answer, at which all other layers are read. */
     private Optional<Long> revision = Optional.empty();
@@ -50,33 +49,34 @@ abstract class FilesCommand extends AskingCommand {
         if (files.isEmpty()) {
             throw options.nothingFound();
         }
+        var stored = new StoredEntries(
+                this::readEntries, files.layers().size() + files.schemas().size());
         List<LayerDiff> diffs = new ArrayList<>();
         for (FileLayer layer : files.layers()) {
-            diffs.add(new LayerDiff(layer, stored(layer.prefix()), options.prune));
+            diffs.add(new LayerDiff(layer, new StoredLayer(stored.below(layer.prefix())), options.prune));
             StoredTypes.warnOfLostTypes(diffs.getLast(), this::warn);
         }
         if (options.to.isEmpty()) {
-            diffs.addAll(pruneOrListUnfilled(files));
+            diffs.addAll(pruneOrListUnfilled(files, stored));
         }
-        return new FilePlan(diffs, revision.orElseThrow());
+        return new FilePlan(diffs, SchemaChange.between(files.schemas(), stored), revision.orElseThrow());
     }
 
-    private StoredLayer stored(String prefix) {
+    private JsonNode readEntries(String prefix) {
         NodeAnswer answer = get("/v1/config?prefix=" + Endpoint.encode(prefix)
                 + revision.map(first -> "&revision=" + first).orElse(""));
         revision = revision.or(() -> Optional.of(revisionOf(answer)));
-        Map<String, JsonNode> entries = new HashMap<>();
-        answer.json().forEachEntry((path, value) -> entries.put(path.substring(prefix.length()), value));
-        return new StoredLayer(entries);
+        return answer.json();
     }
 
     /** @return the deletions of {@code --prune-layers} */
-    private List<LayerDiff> pruneOrListUnfilled(FileSet files) {
+    private List<LayerDiff> pruneOrListUnfilled(FileSet files, StoredEntries stored) {
         List<LayerDiff> deletions = new ArrayList<>();
         for (UnfilledLayer layer :
                 UnfilledLayer.among(storedPrefixes(), files, options.profiles, options.namesOnlyDirectories())) {
             if (layer.isCovered()) {
-                LayerDiff deletion = new LayerDiff(new FileLayer(layer.prefix()), stored(layer.prefix()), true);
+                LayerDiff deletion = new LayerDiff(
+                        new FileLayer(layer.prefix()), new StoredLayer(stored.below(layer.prefix())), true);
                 // A layer of nothing but secrets normally has no file.
                 if (deletion.writes().isEmpty()) {
                     continue;
@@ -144,8 +144,41 @@ abstract class FilesCommand extends AskingCommand {
         }
     }
 
+    /** Has a node check the changes without making them, and warns of their effect on applications. */
+    final void dryRun(FilePlan plan, long since) {
+        PlanEffect.renamedVariables(plan).forEach(this::warn);
+        ObjectNode release = plan.release(since);
+        try {
+            effect = new PlanEffect(send(RELEASES + "?dry_run=true&effect=true", release, plan)
+                    .json()
+                    .path("effect"));
+            effect.warnings().forEach(this::warn);
+        } catch (CommandFailure failure) {
+            if (failure.status() != 400
+                    || !failure.problem().path("field").asText().equals("effect")) {
+                throw failure;
+            }
+            // A former release would store a schema as an ordinary value, and check nothing against it.
+            if (!plan.schemas().isEmpty()) {
+                throw new CommandFailure(
+                        ExitCode.UNAVAILABLE,
+                        plan.schemas().getFirst().wanted().file()
+                                + " can be applied once all nodes are upgraded; nothing was changed");
+            }
+            send(RELEASES + "?dry_run=true", release, plan);
+            warn("this node runs a former release, which cannot check the effect on applications");
+        }
+    }
+
+    final String text(FilePlan plan) {
+        return PlanReport.text(plan, effect);
+    }
+
     final ObjectNode json(FilePlan plan) {
         ObjectNode json = PlanReport.json(plan);
+        if (effect.json().isObject()) {
+            json.set("effect", effect.json());
+        }
         skipped.forEach(json.putArray("skipped")::add);
         unfilled.stream().map(UnfilledLayer::prefix).forEach(json.putArray("unfilled")::add);
         warnings.forEach(json.putArray("warnings")::add);

@@ -2,6 +2,7 @@ package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What has to change in one layer so that it matches the files.
@@ -39,6 +42,8 @@ final class LayerDiff {
     private final NavigableMap<String, FileValue> wanted;
     private final Map<String, FileValue> listConflicts;
     private final Map<String, FileValue> wantedSettings = new HashMap<>();
+    private final Set<String> wantedNames = new HashSet<>();
+    private final Set<String> numberedMaps = new HashSet<>();
     private final Set<String> sealedSettings = new HashSet<>();
     private final NavigableMap<String, Item> items = new TreeMap<>();
 
@@ -56,6 +61,7 @@ final class LayerDiff {
                 sealedSettings.add(EntryPaths.setting(path));
             }
         });
+        findNumberedMaps();
         stored.values().forEach((path, value) -> {
             if (!wanted.containsKey(path)) {
                 Kind kind = mustDelete(path, value) ? Kind.DELETE : Kind.KEEP;
@@ -67,7 +73,7 @@ final class LayerDiff {
 
     private boolean mustDelete(String path, JsonNode value) {
         FileValue replacement = wantedSettings.get(EntryPaths.setting(path));
-        if (replacement != null) {
+        if (replacement != null && !isOtherMapKey(path)) {
             requireStillSealed(path, value, replacement);
             return true;
         }
@@ -86,6 +92,22 @@ final class LayerDiff {
                 blocked.get(),
                 "cannot be stored beside " + files.prefix() + path
                         + (isSealed ? ", which is sealed; delete that entry first" : "; --prune deletes that entry"));
+    }
+
+    /** The files replace a list as a whole, but only add to a map whose keys are numbers. */
+    private boolean isOtherMapKey(String path) {
+        return numberedMaps.contains(EntryPaths.setting(path)) && !wantedNames.contains(PropertyNames.of(path));
+    }
+
+    private void findNumberedMaps() {
+        wanted.keySet().forEach(path -> wantedNames.add(PropertyNames.of(path)));
+        Stream.concat(wantedNames.stream(), stored.values().keySet().stream().map(PropertyNames::of))
+                .collect(Collectors.groupingBy(PropertyNames::withoutIndex))
+                .forEach((setting, names) -> {
+                    if (!names.contains(setting) && PropertyNames.areMapKeys(names)) {
+                        numberedMaps.add(setting);
+                    }
+                });
     }
 
     private void compare(FileValue value) {
@@ -148,6 +170,8 @@ final class LayerDiff {
                 .flatMap(item -> item.to().stream())
                 .map(value -> value.file().name())
                 .findFirst()
+                .or(() -> Optional.ofNullable(wanted.get(entry))
+                        .map(value -> value.file().name()))
                 .orElseGet(files::origin);
     }
 }

@@ -19,10 +19,15 @@ public final class PlanCommand extends FilesCommand {
     @Override
     public void run() {
         FilePlan plan = plan();
-        terminal.out().println(form.isJson() ? json(plan) : PlanReport.text(plan));
-        if (plan.hasChanges()) {
-            send(RELEASES + "?dry_run=true", plan.release(plan.revision()), plan);
+        try {
+            if (plan.hasChanges()) {
+                dryRun(plan, plan.revision());
+            }
+        } finally {
+            // The differences help to understand a refusal too.
+            terminal.out().println(form.isJson() ? json(plan) : text(plan));
         }
+
         if (failOnDifference && (plan.hasChanges() || lacksLayers())) {
             throw new CommandFailure(ExitCode.FAILED, "the files differ from the stored configuration");
         }

@@ -20,6 +20,10 @@ final class PlanReport {
     private PlanReport() {}
 
     static String text(FilePlan plan) {
+        return text(plan, PlanEffect.UNKNOWN);
+    }
+
+    static String text(FilePlan plan, PlanEffect effect) {
         List<String> lines = new ArrayList<>();
         for (LayerDiff layer : plan.layers()) {
             if (!layer.items().isEmpty()) {
@@ -28,6 +32,11 @@ final class PlanReport {
                 layer.items().forEach(item -> lines.add("  " + line(item)));
             }
         }
+        for (SchemaChange schema : plan.schemas()) {
+            lines.add(schema.wanted().file() + " -> " + schema.path());
+            lines.add(schema.kind() == Kind.ADD ? "  + the schema" : "  ~ the schema");
+        }
+        lines.addAll(effect.lines());
         lines.add(plan.count(Kind.ADD) + " to add, " + plan.count(Kind.CHANGE) + " to change, "
                 + plan.count(Kind.DELETE) + " to delete, as of revision " + plan.revision());
         return String.join("\n", lines);
@@ -90,6 +99,13 @@ final class PlanReport {
             layer.files().files().forEach(described.putArray("files")::add);
             ArrayNode items = described.putArray("entries");
             layer.items().forEach(item -> describe(item, items.addObject()));
+        }
+        for (SchemaChange schema : plan.schemas()) {
+            json.withArrayProperty("schemas")
+                    .addObject()
+                    .put("type", schema.kind().name().toLowerCase(Locale.ROOT))
+                    .put("path", schema.path())
+                    .put("file", schema.wanted().file());
         }
         return json;
     }

@@ -37,7 +37,10 @@ final class Refusals {
         List<String> lines = new ArrayList<>();
         for (JsonNode error : problem.path("errors")) {
             String rule = error.path("rule").asText();
-            lines.add(problem.has("proposal") ? rule : plan.explain(error).orElse(rule));
+            lines.add(
+                    problem.has("proposal")
+                            ? rule
+                            : plan.explain(error).orElse(error.path("field").asText() + ": " + rule));
         }
         if (lines.isEmpty()) {
             return failure;
