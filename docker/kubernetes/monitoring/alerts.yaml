@@ -25,6 +25,9 @@ spec:
           expr: parley_failures_tolerated == 0 and parley_voters > 1
           for: 5m
           annotations: {summary: "The failure of one more node can stop writes; parley doctor says why."}
+        - alert: ParleyHistoryConflict
+          expr: parley_history_conflicts > 0
+          annotations: {summary: "{{ $labels.pod }} has met a node with a different history. Run parley doctor."}
         - alert: ParleyLogGrows
           # Half of log.bytes-max.
           expr: parley_log_live_bytes > 32 * 1024 * 1024

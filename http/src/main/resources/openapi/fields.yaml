@@ -564,9 +564,20 @@ schemas:
     uptime_seconds: How long the process has been running
     trim_held_by: The nodes for which the log is being kept, furthest behind first
     rebuild: The progress of copying tables from another node
+    history_conflicts: The nodes that hold a different history than this node
     set_aside: Data that the node has set aside and no longer uses
     waiting_for: What the node is waiting for before it can become ready
     problem: The invariant that was found broken on this node
+  HistoryConflict:
+    common_revision: The last revision that both histories are known to share
+    local: This node
+    remote: The node with the other history
+  HistorySide:
+    node: The name of the node
+    url: The address of the node's API
+    directory: The node's data directory
+    revision: The newest revision on the node
+    active: False if the node has stopped serving or has not joined a log yet
   DiskShortage:
     directory: The directory whose disk is nearly full
     free_bytes: The free space, in bytes

@@ -252,7 +252,9 @@ schemas:
   ChatPresence: {room: text, users: [ChatUser]}
 
   ZooKeeper: {state: text, mode: text, (entry_bytes_max): integer}
-  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, (log_full): boolean, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (set_aside): [text], (disk): DiskShortage, (waiting_for): text, (problem): text}
+  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, (log_full): boolean, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (history_conflicts): [HistoryConflict], (set_aside): [text], (disk): DiskShortage, (waiting_for): text, (problem): text}
+  HistoryConflict: {common_revision: integer, local: HistorySide, remote: HistorySide}
+  HistorySide: {node: text, url: text, directory: text, revision: integer, active: boolean}
   DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
   Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer}
   DiskSpace: {free_bytes: integer, total_bytes: integer}

@@ -41,6 +41,7 @@ const SENTENCES = {
   rollout_stopped: (data) => `${rollout(data)} was stopped at ${stage(data)}${detail(data.reason)}.`,
   config_changed: (data) => `Revision ${data.revision} changed ${count(Number(data.count), 'configuration value')}, including ${list(data.paths)}.`,
   digest_differs: ({ what }, node) => `Node ${node} found that the nodes hold different data${detail(what)}.`,
+  history_conflict: ({ what }, node) => `Node ${node} found a conflict between two histories${detail(what)}.`,
   certificate_renewed: ({ expires }, node) => `Node ${node} loaded a new certificate, which expires on ${moment(expires)}.`,
   certificate_refused: ({ why }, node) => `Node ${node} refused a new certificate${detail(why)}.`,
   initialization_started: (data, node) => `Node ${node} began to start up.`,

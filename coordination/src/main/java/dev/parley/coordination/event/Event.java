@@ -69,6 +69,7 @@ public record Event(
             "rollout_stopped",
             "config_changed",
             "digest_differs",
+            "history_conflict",
             "certificate_renewed",
             "certificate_refused",
             "initialization_started",

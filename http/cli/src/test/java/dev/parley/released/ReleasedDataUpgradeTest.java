@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,8 @@ final class ReleasedDataUpgradeTest {
                 assertEquals(404, ReleasedDataRollout.reportWithSession(client(3), ROLLED_OUT), "a released node");
             }
             replace(2, released, load);
+            running[2].stop();
+            copy(directory.resolve("n2"), directory.resolve("n2-before-upgrade"));
             replace(2, today, load);
             replace(3, today, load);
             say("upgraded");
@@ -165,6 +168,49 @@ final class ReleasedDataUpgradeTest {
             ReleasedDataNode.await("trial", () -> ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT) == 200);
             ReleasedDataRollout.assertFinishes(client(2), ROLLED_OUT, "50");
             ReleasedDataPermissions.assertEnforceable(client(3));
+        }
+        // The outcome does not depend on the release, so one release is enough.
+        if (release.folder().endsWith("cdb01ceb")) {
+            aVoterFromBeforeTheUpgradeCannotSplitTheCluster(today);
+        }
+    }
+
+    /** Node 2 forgets a write and forms a majority with node 3, which missed that write. Only node 1 still has it. */
+    private void aVoterFromBeforeTheUpgradeCannotSplitTheCluster(String today) throws IOException {
+        String[] admin = ReleasedDataPermissions.as("ann");
+        running[3].close();
+        ReleasedDataNode.await(
+                "write",
+                () -> client(1).sendJson("PUT", "/v1/kv/forgotten", "1", admin).status() / 100 == 2);
+        running[1].close();
+        running[2].close();
+        Files.move(directory.resolve("n2"), directory.resolve("n2-lost"));
+        Files.move(directory.resolve("n2-before-upgrade"), directory.resolve("n2"));
+        start(2, today);
+        start(3, today);
+        running[2].ready();
+        running[3].ready();
+
+        start(1, today);
+        ReleasedDataNode.await(
+                "alarm", () -> client(3).send("GET", "/v1/status", admin).json().has("history_conflicts"));
+        ReleasedDataNode.await("stop", () -> client(1)
+                .send("GET", "/v1/status", admin)
+                .json()
+                .path("problem")
+                .asText()
+                .startsWith("history-conflict"));
+        assertEquals(503, client(1).send("GET", "/v1/kv/forgotten", admin).status());
+        ReleasedDataNode.await(
+                "write",
+                () -> client(3).sendJson("PUT", "/v1/kv/later", "1", admin).status() / 100 == 2);
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
         }
     }
 

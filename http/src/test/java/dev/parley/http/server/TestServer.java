@@ -422,7 +422,7 @@ public final class TestServer implements AutoCloseable {
         }
 
         @Override
-        public String answer(String path) {
+        public String answer(String path, Optional<String> history) {
             return "{\"fresh\":false}";
         }
     }

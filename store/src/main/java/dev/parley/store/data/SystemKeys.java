@@ -93,6 +93,8 @@ import java.util.HexFormat;
  *   cause/ name                 what the events of a process have in common with the request that they follow from
  *   proven                      what tree and digest go on from, see {@link ProofState}
  *   proven-base                 the tree before the compaction revision and the digest at it
+ *   history                     the newest link of the hash chain through the log, see {@link HistoryChain}
+ *   history-terms               the checkpoints of that chain
  * </pre>
  */
 public final class SystemKeys {
@@ -127,6 +129,8 @@ public final class SystemKeys {
     public static final Bytes GUARD_COUNT = Bytes.utf8("guards");
     public static final Bytes PROVEN = Bytes.utf8("proven");
     public static final Bytes PROVEN_BASE = Bytes.utf8("proven-base");
+    public static final Bytes HISTORY = Bytes.utf8("history");
+    public static final Bytes HISTORY_TERMS = Bytes.utf8("history-terms");
     public static final Bytes PENDING = Bytes.utf8("pending");
     public static final Bytes VOTES = Bytes.utf8("votes/");
     public static final Bytes PROPOSAL_COUNT = Bytes.utf8("proposals");

@@ -2,6 +2,7 @@ package dev.parley.store.log;
 
 import dev.parley.store.data.Bytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** What a {@link ReplicatedLog} has to say. */
@@ -47,8 +48,17 @@ public sealed interface LogEvent {
     /** The log could not be read now, nothing is known; ask again when connected. */
     record ReadFailed(String why) implements LogEvent {}
 
-    /** The entry applied last is still there, unchanged. */
-    record Verified() implements LogEvent {}
+    /**
+     * The log has an entry with the index and the stamp of the entry applied last.
+     *
+     * @param content that entry, because two histories can assign the same stamp; empty if the log begins after the index
+     */
+    record Verified(Optional<Bytes> content) implements LogEvent {
+
+        public Verified() {
+            this(Optional.empty());
+        }
+    }
 
     /** Something may have been appended: look. Also lost and repeated at will. */
     record Hint() implements LogEvent {}
@@ -61,5 +71,11 @@ public sealed interface LogEvent {
      *
      * @param stamp names this very creation of it: another log's entry at the same index has another stamp
      */
-    record StoredEntry(LogIndex index, long stamp, Bytes content) {}
+    record StoredEntry(LogIndex index, long stamp, Bytes content) {
+
+        /** The upper half of a stamp changes whenever the log's servers elect a leader. */
+        public static int epochOf(long stamp) {
+            return (int) (stamp >>> 32);
+        }
+    }
 }

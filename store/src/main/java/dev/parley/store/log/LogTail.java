@@ -53,6 +53,16 @@ public final class LogTail {
         }
     }
 
+    /** Adds entries that the node applied before this tail was created, unless they would leave a gap. */
+    public synchronized void prepend(LogPage earlier) {
+        if (earlier.after() + earlier.entries().size() == last - entries.size()) {
+            for (AppliedEntry entry : earlier.entries().reversed()) {
+                entries.addFirst(entry);
+                bytes += size(entry);
+            }
+        }
+    }
+
     /** Drops all entries, because a snapshot has replaced the state. */
     public synchronized void restartAfter(long applied) {
         entries.clear();

@@ -36,7 +36,7 @@ public interface ReplicatedLog extends AutoCloseable {
     void read(LogIndex next);
 
     /**
-     * Asks whether the entry at {@code applied} still is the one with {@code stamp}. Sound only after an append of
+     * Asks whether the entry at {@code applied} still is the one with {@code stamp}. A mismatch is certain only after an append of
      * this session was answered. Answered by {@link LogEvent.Verified}, {@link LogEvent.BehindTrim}, {@link
      * LogEvent.ReadFailed} or {@link LogEvent.Broken} with reason {@code log-behind-replica}.
      */

@@ -9,6 +9,8 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.log.LogPage;
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.state.RightsCache;
 import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Applied;
@@ -45,6 +47,9 @@ public final class Applier {
     /** What the cluster agreed on; 0 when it has to be read from the state. */
     private int agreedLevel;
 
+    /** Read from the state together with the level. */
+    private HistoryChain history = HistoryChain.EMPTY;
+
     public Applier(StateStore store, Machine machine) {
         this.store = store;
         this.machine = machine;
@@ -58,6 +63,7 @@ public final class Applier {
     public Step apply(StoredEntry stored) {
         if (agreedLevel == 0) {
             agreedLevel = ClusterState.formatLevel(store.map());
+            history = HistoryChain.read(store.map());
         }
         if (agreedLevel > EntryCodec.FORMAT_LEVEL) {
             // Newer programs may apply even old commands in another way from that level on.
@@ -85,12 +91,30 @@ public final class Applier {
     private Step apply(StoredEntry stored, LogEntry entry) {
         Applied applied = machine.apply(
                 store.map(), stored.index().value(), stored.content().size(), entry);
+        long revision = revisionAfter(applied, store.position().revision());
+        if (agreedLevel >= HistoryChain.SINCE_LEVEL) {
+            history = history.append(
+                    stored.index().value(),
+                    StoredEntry.epochOf(stored.stamp()),
+                    stored.content(),
+                    entry instanceof LogEntry.Open,
+                    revision);
+            history.storeNewestEntry(store.map());
+        }
         if (entry instanceof LogEntry.Batch batch && raisesLevel(batch)) {
             agreedLevel = 0;
         }
-        long revision = revisionAfter(applied, store.position().revision());
         store.publish(new Position(stored.index(), stored.stamp(), revision));
         return new Step.Done(applied, applied instanceof Applied.Batch batch ? batch.revisions() : List.of());
+    }
+
+    /** Describes the entry that was applied last, for continuous backups. */
+    public LogPage.AppliedEntry describe(StoredEntry entry, Step.Done done) {
+        // Before the first tick of a leader there is no agreed time, and revisions carry their writer's clock.
+        long atMillis = done.revisions().isEmpty()
+                ? ClusterState.timeMillis(store.map())
+                : done.revisions().getLast().atMillis();
+        return new LogPage.AppliedEntry(store.position().revision(), atMillis, entry.content());
     }
 
     private static boolean raisesLevel(LogEntry.Batch batch) {

@@ -277,6 +277,11 @@ public final class LocalReplica implements Replica, AutoCloseable {
         owner.retainLog(above);
     }
 
+    /** Permanently stops applying entries and serving requests, and flushes the state. Any thread. */
+    public void stopServing(String problem, String detail) {
+        inbox.addUnbounded(core -> core.fail(problem, detail));
+    }
+
     /**
      * Refuses new requests, waits for those under way, and ends. Blocks at most six seconds. May be called twice, but
      * not from the owner thread.

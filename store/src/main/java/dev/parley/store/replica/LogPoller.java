@@ -30,6 +30,10 @@ final class LogPoller {
         return asked == Asked.NOTHING;
     }
 
+    boolean isVerifying() {
+        return asked == Asked.VERIFICATION;
+    }
+
     void permit() {
         permitted = true;
     }

@@ -1,17 +1,18 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogEvent.StoredEntry;
-import dev.parley.store.log.LogPage.AppliedEntry;
 import dev.parley.store.log.LogTail;
 import dev.parley.store.log.ReplicatedLog;
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
-import dev.parley.store.view.ClusterState;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -24,6 +25,8 @@ import java.util.function.Supplier;
  * trusted: the core must not be used again, and the node must halt.
  */
 final class ReplicaCore {
+    private static final String LOG_BEHIND_REPLICA = "log-behind-replica";
+
     private final ReplicaConfig config;
     private final ReplicatedLog log;
     private final StateStore store;
@@ -181,9 +184,9 @@ final class ReplicaCore {
                 poller.waitForPermit();
                 poller.answered();
             }
-            case LogEvent.Verified ignored -> onVerified();
+            case LogEvent.Verified(var content) -> onVerified(content);
             case LogEvent.Hint ignored -> poller.permit();
-            case LogEvent.Broken(String what, String detail) -> fail(what, detail);
+            case LogEvent.Broken(String what, String detail) -> onBroken(what, detail);
         }
     }
 
@@ -234,6 +237,7 @@ final class ReplicaCore {
             case SessionPhase.Behind ignored -> recovery.declareStore(nowNanos, wallMillis);
             case SessionPhase.Entering entering -> enter(entering);
             case SessionPhase.Verifying ignored -> poller.verify(store.position());
+            case SessionPhase.Rechecking ignored -> recheck();
             case SessionPhase.CatchingUp ignored -> poller.poll(store.position());
             case SessionPhase.Present ignored -> {
                 readIndexes.request(nowNanos);
@@ -272,8 +276,31 @@ final class ReplicaCore {
         }
     }
 
-    private void onVerified() {
+    private void recheck() {
+        if (appliedIndex() == 0) {
+            session.onVerified();
+        } else {
+            poller.verify(store.position());
+        }
+    }
+
+    private void onBroken(String what, String detail) {
+        if (session.phase() instanceof SessionPhase.Rechecking
+                && poller.isVerifying()
+                && what.equals(LOG_BEHIND_REPLICA)) {
+            poller.answered();
+            session.onRecheckFailed();
+        } else {
+            fail(what, detail);
+        }
+    }
+
+    private void onVerified(Optional<Bytes> content) {
         if (poller.answered()) {
+            if (content.isPresent() && !HistoryChain.read(store.map()).endsWith(content.get())) {
+                fail(LOG_BEHIND_REPLICA, "entry " + appliedIndex() + " differs from the entry that this node applied");
+                return;
+            }
             session.onVerified();
             answerReached();
         }
@@ -329,11 +356,7 @@ final class ReplicaCore {
     }
 
     private void onApplied(StoredEntry entry, Applier.Step.Done done) {
-        // Before the first tick of a leader there is no agreed time, and revisions carry their writer's clock.
-        long atMillis = done.revisions().isEmpty()
-                ? ClusterState.timeMillis(store.map())
-                : done.revisions().getLast().atMillis();
-        tail.append(new AppliedEntry(store.position().revision(), atMillis, entry.content()), nowNanos);
+        tail.append(applier.describe(entry, done), nowNanos);
         queue.putBack(pipeline.applied(appliedIndex(), done.applied()));
         changes.changed(done.revisions());
         duties.applied(done, nowNanos);
@@ -364,7 +387,7 @@ final class ReplicaCore {
 
     /** @param directory where the damage was found; it says nothing about the one that has replaced it since */
     void onDamage(UUID directory, String damage) {
-        if (directory.equals(store.id())) {
+        if (directory.equals(store.id()) && !readiness.isBroken()) {
             replaceDamaged(damage);
         }
     }
@@ -378,7 +401,10 @@ final class ReplicaCore {
         if (readiness.isBroken() || shutdown.hasBegun()) {
             return;
         }
-        recovery.install(incoming);
+        if (!recovery.install(incoming)) {
+            fail(LOG_BEHIND_REPLICA, "the tables of the other nodes do not continue the history of this node's tables");
+            return;
+        }
         applier.stateReplaced();
         tail.restartAfter(appliedIndex());
         barriers.restart();
@@ -393,7 +419,9 @@ final class ReplicaCore {
     // -- ending ---------------------------------------------------------------------------------------------------
 
     /** Ends apply, reads, writes and leadership for good. The process goes on, and with it the log's server if it has one. */
-    private void fail(String what, String detail) {
+    void fail(String what, String detail) {
+        // The memtable may be the only remaining copy of entries that the log has lost.
+        store.requestFlush();
         readiness.broken(what + ": " + detail);
         refuseWaiting(Refusal.BROKEN);
         pipeline.abandon();

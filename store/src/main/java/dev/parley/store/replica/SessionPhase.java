@@ -13,6 +13,8 @@ package dev.parley.store.replica;
  *
  * Only after an append of its own was answered does a session show everything acknowledged before, so only then may the
  * node compare its last entry with the log's, and only when it has applied that append does it serve.
+ *
+ * <p>A session can outlive a fork of the log, so a node that reconnects within its session passes through {@link Rechecking}.
  */
 sealed interface SessionPhase {
     long session();
@@ -43,6 +45,9 @@ sealed interface SessionPhase {
             return new CatchingUp(session, until);
         }
     }
+
+    /** Verifies without an append. A mismatch may only mean that the new server lags, so it leads to {@link Entering}, which decides. */
+    record Rechecking(long session, long until) implements SessionPhase {}
 
     record CatchingUp(long session, long until) implements SessionPhase {
         Present reached() {

@@ -42,6 +42,11 @@ final class SessionState {
         connected = true;
         overQuota = false;
         if (session == phase.session()) {
+            if (phase instanceof SessionPhase.CatchingUp catchingUp) {
+                phase = new SessionPhase.Rechecking(session, catchingUp.until());
+            } else if (phase instanceof SessionPhase.Present) {
+                phase = new SessionPhase.Rechecking(session, 0);
+            }
             return false;
         }
         phase = phase instanceof SessionPhase.Behind
@@ -97,7 +102,13 @@ final class SessionState {
     void onVerified() {
         if (phase instanceof SessionPhase.Verifying verifying) {
             phase = verifying.verified();
+        } else if (phase instanceof SessionPhase.Rechecking(long session, long until)) {
+            phase = new SessionPhase.CatchingUp(session, until);
         }
+    }
+
+    void onRecheckFailed() {
+        phase = new SessionPhase.Entering(phase.session(), SessionPhase.Entering.UNSENT);
     }
 
     /** @return false when that was known */

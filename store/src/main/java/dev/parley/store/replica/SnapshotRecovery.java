@@ -4,8 +4,11 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.proof.HistoryChain;
+import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StateStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -46,6 +49,8 @@ final class SnapshotRecovery {
 
     /** The log no longer has the entries up to {@code trimmed}, and this node has not applied them all. */
     void begin(long trimmed, long nowNanos) {
+        // The tables may be set aside, and should then hold everything that this node has applied.
+        store.requestFlush();
         long applied = store.position().applied().value();
         begin(trimmed, "entries up to " + trimmed + " are gone, this node has applied " + applied, nowNanos);
     }
@@ -94,12 +99,36 @@ final class SnapshotRecovery {
                 wallMillis);
     }
 
-    void install(StateStore.Incoming incoming) {
-        boolean damaged = readiness.isDamaged();
-        store.install(incoming, damaged);
-        session.onInstalled(damaged);
+    /** Returns false, and changes nothing, if the snapshot comes from a history that has diverged from this node's history. */
+    boolean install(StateStore.Incoming incoming) {
+        Optional<StateStore.Replaced> former = judgeOwnState(incoming.history());
+        if (former.isEmpty()) {
+            return false;
+        }
+        store.install(incoming, former.get());
+        session.onInstalled(readiness.isDamaged());
         readiness.repaired();
         pipeline.stateReplaced();
         declared = false;
+        return true;
+    }
+
+    private Optional<StateStore.Replaced> judgeOwnState(HistoryChain incoming) {
+        if (readiness.isDamaged()) {
+            return Optional.of(StateStore.Replaced.DAMAGED);
+        }
+        if (incoming.isEmpty() || store.position().revision() == 0) {
+            // Either the cluster has no chain yet, or this node has nothing to lose.
+            return Optional.of(StateStore.Replaced.OUTDATED);
+        }
+        try {
+            return switch (HistoryChain.read(store.map()).relationTo(incoming)) {
+                case CONSISTENT -> Optional.of(StateStore.Replaced.OUTDATED);
+                case UNKNOWN -> Optional.of(StateStore.Replaced.UNVERIFIED);
+                case DIVERGED -> Optional.empty();
+            };
+        } catch (DamagedTables damage) {
+            return Optional.of(StateStore.Replaced.DAMAGED);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.parley.store.storage;
 
 import dev.parley.store.data.StateMap;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.proof.HistoryChain;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -47,10 +48,18 @@ public interface StateStore extends AutoCloseable {
     /**
      * Replaces everything by a state of the same log that was made elsewhere, durably; the directory gets another id.
      * Open views stay readable. Changes of the former state that were not durable are lost.
-     *
-     * @param keepFormer keeps the former files in another directory, so that an operator can examine the damage
      */
-    void install(Incoming incoming, boolean keepFormer);
+    void install(Incoming incoming, Replaced former);
+
+    /** What is known about a state that a snapshot replaces. */
+    enum Replaced {
+        /** The snapshot continues the state, whose files are deleted. */
+        OUTDATED,
+        /** The files are set aside, so that an operator can examine the damage. */
+        DAMAGED,
+        /** The state may hold writes that the snapshot lacks, so its files are set aside. */
+        UNVERIFIED
+    }
 
     /**
      * Sets who is notified when a view reads something that does not verify.
@@ -76,6 +85,8 @@ public interface StateStore extends AutoCloseable {
         Optional<UUID> log();
 
         Position position();
+
+        HistoryChain history();
     }
 
     /** Room on the disk, by a reserve that is configured. */

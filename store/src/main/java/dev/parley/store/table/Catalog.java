@@ -72,11 +72,6 @@ final class Catalog {
         return catalog;
     }
 
-    /** @throws DamagedTables when a table does not verify */
-    void verify() {
-        openTables().forEach(Table::release);
-    }
-
     /** Each is held once, by the caller, newest first. @throws DamagedTables when one does not verify */
     List<Table> openTables() {
         List<Table> tables = new ArrayList<>();

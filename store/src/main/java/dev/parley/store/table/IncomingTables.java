@@ -1,11 +1,13 @@
 package dev.parley.store.table;
 
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint.File;
 import dev.parley.store.table.file.FileDigests;
 import dev.parley.store.table.file.FileDisk;
+import dev.parley.store.table.file.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -153,11 +155,25 @@ public final class IncomingTables {
             throw new StoreFailure("cannot use " + directory, e);
         }
         try (FileDisk disk = FileDisk.open(directory)) {
-            Catalog.create(disk, completed).verify();
+            return new Complete(
+                    directory, completed.log(), completed.position(), historyOf(Catalog.create(disk, completed)));
         }
-        return new Complete(directory, completed.log(), completed.position());
+    }
+
+    /** Opening the tables also verifies them. */
+    private static HistoryChain historyOf(Catalog catalog) {
+        List<Table> tables = catalog.openTables();
+        var state = new LayeredState(
+                catalog.manifest().store(), catalog.manifest().position(), tables, (store, damage) -> {});
+        try {
+            return HistoryChain.read(state);
+        } finally {
+            state.close();
+            tables.forEach(Table::release);
+        }
     }
 
     /** What {@link TableStore#install} takes. */
-    record Complete(Path directory, Optional<UUID> log, Position position) implements StateStore.Incoming {}
+    record Complete(Path directory, Optional<UUID> log, Position position, HistoryChain history)
+            implements StateStore.Incoming {}
 }

@@ -1,6 +1,7 @@
 package dev.parley.store.table;
 
 import dev.parley.store.storage.DurableDirectories;
+import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StoreFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  *   tables.incoming    a snapshot that is being fetched; whole once there is a manifest in it
  *   tables.former      what a snapshot has replaced; on its way out
  *   tables.damaged-1   what did not verify; nothing here ever deletes it
+ *   tables.unverified-1  what a snapshot replaced without proof that it continues the same history; never deleted either
  * </pre>
  */
 final class TableDirectory {
@@ -53,28 +55,32 @@ final class TableDirectory {
 
     /**
      * Puts the incoming directory in the place of this one.
-     *
-     * @param keep sets the former one aside, for good
      */
-    synchronized void replace(boolean keep) {
+    synchronized void replace(StateStore.Replaced replaced) {
         deleteFormer();
-        move(path, keep ? aside() : former());
+        move(
+                path,
+                switch (replaced) {
+                    case OUTDATED -> former();
+                    case DAMAGED -> aside("damaged-");
+                    case UNVERIFIED -> aside("unverified-");
+                });
         move(incoming(), path);
     }
 
     /** Renames it, so that the next open makes a new one. @return its new name */
     Path setAside() {
-        Path aside = aside();
+        Path aside = aside("damaged-");
         move(path, aside);
         return aside;
     }
 
-    private Path aside() {
+    private Path aside(String prefix) {
         int number = 1;
-        while (Files.exists(beside("damaged-" + number))) {
+        while (Files.exists(beside(prefix + number))) {
             number++;
         }
-        return beside("damaged-" + number);
+        return beside(prefix + number);
     }
 
     /** What the last installation left may still be on its way out when the next one comes: one at a time. */

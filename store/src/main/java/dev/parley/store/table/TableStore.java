@@ -232,14 +232,14 @@ public final class TableStore implements StateStore {
     }
 
     @Override
-    public void install(Incoming incoming, boolean keepFormer) {
+    public void install(Incoming incoming, Replaced former) {
         if (!(incoming instanceof IncomingTables.Complete)) {
             throw new IllegalArgumentException("not tables: " + incoming);
         }
         TableDirectory place =
                 directory.orElseThrow(() -> new IllegalStateException("this store has no directory of its own"));
         inUse.close();
-        place.replace(keepFormer);
+        place.replace(former);
         openInstalled(FileDisk.open(place.path()));
         background.execute(place::deleteFormer);
     }

@@ -4,6 +4,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -98,6 +99,11 @@ public final class FakeLog {
         stampBase += 1_000_000_000L;
     }
 
+    /** Forgets the entries after an index, like servers that were put back to a copy. Later entries get the same stamps again. */
+    public synchronized void rollBack(long index) {
+        entries.subList(Math.toIntExact(index), entries.size()).clear();
+    }
+
     /** Stores an entry that no node wrote. */
     public synchronized long store(Bytes content) {
         long index = entries.size() + 1L;
@@ -135,7 +141,7 @@ public final class FakeLog {
             return new LogEvent.Broken("log-behind-replica", "entry " + applied + " is not there");
         }
         return entry(applied).stamp() == stamp
-                ? new LogEvent.Verified()
+                ? new LogEvent.Verified(Optional.of(entry(applied).content()))
                 : new LogEvent.Broken("log-behind-replica", "entry " + applied + " is another one");
     }
 }

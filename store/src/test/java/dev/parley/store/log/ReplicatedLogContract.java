@@ -140,7 +140,10 @@ public abstract class ReplicatedLogContract {
             LogIndex at = probe.append(entry("a"));
             long stamp = probe.readFrom(at).getFirst().stamp();
 
-            assertEquals(new LogEvent.Verified(), probe.verify(at, stamp));
+            assertEquals(
+                    new LogEvent.Verified(
+                            Optional.of(probe.readFrom(at).getFirst().content())),
+                    probe.verify(at, stamp));
         }
     }
 

@@ -79,8 +79,8 @@ final class FaultTest {
         }
 
         @Override
-        public void install(Incoming incoming, boolean keepFormer) {
-            store.install(incoming, keepFormer);
+        public void install(Incoming incoming, Replaced former) {
+            store.install(incoming, former);
         }
 
         @Override

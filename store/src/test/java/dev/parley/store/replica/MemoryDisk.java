@@ -1,7 +1,10 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -11,6 +14,7 @@ public final class MemoryDisk {
     Optional<UUID> log = Optional.empty();
     Position position = Position.START;
     MemoryMap content;
+    final List<StateStore.Replaced> replaced = new ArrayList<>();
 
     /** For a store that one thread changes and others read. */
     public MemoryDisk(UUID store) {
@@ -37,7 +41,13 @@ public final class MemoryDisk {
 
     /** A snapshot on its way. */
     public record Copy(UUID store, Optional<UUID> log, Position position, MemoryMap content)
-            implements StateStore.Incoming {}
+            implements StateStore.Incoming {
+
+        @Override
+        public HistoryChain history() {
+            return HistoryChain.read(content);
+        }
+    }
 
     public Position position() {
         return position;

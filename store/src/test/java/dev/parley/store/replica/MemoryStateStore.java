@@ -123,7 +123,8 @@ public final class MemoryStateStore implements StateStore {
     }
 
     @Override
-    public void install(Incoming incoming, boolean keepFormer) {
+    public void install(Incoming incoming, Replaced former) {
+        disk.replaced.add(former);
         disk.install((MemoryDisk.Copy) incoming);
         flushing = Optional.empty();
         map.become(disk.content);

@@ -9,16 +9,20 @@ import dev.parley.store.command.LogEntry;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogIndex;
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.replica.HandDriven.Promise;
 import dev.parley.store.replica.HandDriven.ReadAnswer;
 import dev.parley.store.replica.Replica.Refusal;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.storage.StateStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node does whose next entry is gone, or whose tables are damaged: it takes the state of another one. */
 final class ReplacedStateTest {
@@ -128,6 +132,77 @@ final class ReplacedStateTest {
         node.run(Duration.ofSeconds(1));
 
         assertTrue(node.core.status().problem().startsWith("log-behind-replica"), node.core.status()::problem);
+    }
+
+    /** A node whose chain has begun, and that has just lost its connection. */
+    private static HandDriven disconnectedWithChain() {
+        HandDriven node = HandDriven.start();
+        node.core.seekLeadership(true);
+        node.until(() -> !HistoryChain.read(node.core.state()).isEmpty());
+        node.submitted(HandDriven.put("a", "1"));
+        node.run(Duration.ofMillis(50));
+        node.client.disconnect();
+        node.run(Duration.ofMillis(50));
+        return node;
+    }
+
+    private static void forgetLastAppliedEntry(HandDriven node) {
+        node.log.rollBack(node.core.status().appliedIndex() - 1);
+    }
+
+    private static void copyAfterRestartsOfOthers(HandDriven node, int restarts) {
+        othersWrite(node, restarts);
+        node.log.trim(node.log.lastIndex() - 1);
+        node.client.reconnect();
+        node.until(() -> !node.fetches.isEmpty());
+        node.install(snapshotOf(node));
+        node.run(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void tablesThatTheSnapshotContinuesAreDeleted() {
+        HandDriven node = disconnectedWithChain();
+        copyAfterRestartsOfOthers(node, 20);
+
+        assertTrue(node.core.status().ready());
+        assertEquals(List.of(StateStore.Replaced.OUTDATED), node.disk.replaced);
+    }
+
+    @Test
+    void tablesOlderThanEveryCheckpointAreSetAside() {
+        HandDriven node = disconnectedWithChain();
+        copyAfterRestartsOfOthers(node, HistoryChain.TERMS_MAX);
+
+        assertTrue(node.core.status().ready());
+        assertEquals(List.of(StateStore.Replaced.UNVERIFIED), node.disk.replaced);
+    }
+
+    @Test
+    void tablesThatHaveDivergedAreNeverReplaced() {
+        HandDriven node = disconnectedWithChain();
+        forgetLastAppliedEntry(node);
+        copyAfterRestartsOfOthers(node, 20);
+
+        assertTrue(node.core.status().problem().startsWith("log-behind-replica"), node.core.status()::problem);
+        assertEquals(List.of(), node.disk.replaced);
+        assertEquals(
+                node.core.status().appliedIndex(),
+                node.disk.position().applied().value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void aForkedLogIsNoticedAlthoughTheSessionAndTheStampsAreTheSame(int laterEntries) {
+        HandDriven node = disconnectedWithChain();
+        long applied = node.core.status().appliedIndex();
+        forgetLastAppliedEntry(node);
+        othersWrite(node, laterEntries);
+
+        node.client.reconnect();
+        node.run(Duration.ofSeconds(1));
+
+        assertTrue(node.core.status().problem().startsWith("log-behind-replica"), node.core.status()::problem);
+        assertEquals(applied, node.core.status().appliedIndex());
     }
 
     /** A node that serves, is cut off, and comes back when what it missed is trimmed. */

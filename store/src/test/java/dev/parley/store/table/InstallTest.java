@@ -12,6 +12,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Version;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.DamagedTables;
+import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Incoming;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
@@ -111,7 +112,7 @@ final class InstallTest {
             target.bind(LOG);
             put(target, 1, "old");
             StateView before = target.view();
-            target.install(fetchAll(checkpoint, incoming()), false);
+            target.install(fetchAll(checkpoint, incoming()), StateStore.Replaced.OUTDATED);
 
             assertEquals(new Position(new LogIndex(9), 90, 9), target.position());
             assertEquals(target.position(), target.durable());
@@ -138,8 +139,8 @@ final class InstallTest {
         try (TableStore target = open("target", TARGET);
                 Checkpoint checkpoint = source.checkpoint()) {
             put(target, 1, "old");
-            target.install(fetchAll(checkpoint, incoming()), true);
-            target.install(fetchAll(checkpoint, incoming()), true);
+            target.install(fetchAll(checkpoint, incoming()), StateStore.Replaced.DAMAGED);
+            target.install(fetchAll(checkpoint, incoming()), StateStore.Replaced.DAMAGED);
         }
         assertEquals(List.of("source", "target", "target.damaged-1", "target.damaged-2"), names());
         assertTrue(Files.exists(directory.resolve("target.damaged-1").resolve(Manifest.FILE)));
@@ -163,7 +164,7 @@ final class InstallTest {
             assertTrue(third.has(first));
             try (Checkpoint checkpoint = source.checkpoint()) {
                 assertTrue(checkpoint.files().contains(first));
-                target.install(fetchAll(checkpoint, third), false);
+                target.install(fetchAll(checkpoint, third), StateStore.Replaced.OUTDATED);
             }
             assertEquals(9, target.position().revision());
         }
@@ -179,7 +180,7 @@ final class InstallTest {
             assertFalse(into.finish(file));
             assertFalse(into.has(file));
             assertEquals(0, into.bytesOf(file));
-            target.install(fetchAll(checkpoint, into), false);
+            target.install(fetchAll(checkpoint, into), StateStore.Replaced.OUTDATED);
             assertEquals(9, target.position().revision());
         }
     }
@@ -253,7 +254,7 @@ final class InstallTest {
                 Checkpoint snapshot = source.checkpoint();
                 StateView view = store.view()) {
             store.onDamage((of, what) -> told.add(of + " " + what));
-            store.install(fetchAll(snapshot, incoming()), false);
+            store.install(fetchAll(snapshot, incoming()), StateStore.Replaced.OUTDATED);
             assertThrows(DamagedTables.class, () -> has(view, "k1"));
         }
         assertEquals(List.of(TARGET + " 1.values: the value at 0 is damaged"), told);
@@ -266,7 +267,7 @@ final class InstallTest {
                 Checkpoint snapshot = source.checkpoint()) {
             put(target, 1, "old");
             try (Checkpoint former = target.checkpoint()) {
-                target.install(fetchAll(snapshot, incoming()), false);
+                target.install(fetchAll(snapshot, incoming()), StateStore.Replaced.OUTDATED);
                 assertEquals(List.of(), Scrub.of(former, bytes -> {
                     throw new AssertionError(bytes + " bytes of another file were read");
                 }));

@@ -1,5 +1,6 @@
 package dev.parley.coordination.zookeeper.log;
 
+import dev.parley.store.data.Bytes;
 import dev.parley.store.log.LogEvent;
 import dev.parley.store.log.LogIndex;
 import java.util.Optional;
@@ -61,20 +62,21 @@ final class PositionVerifier {
 
     private void look(LogConnection link, long asked, SegmentTable.Place place, long applied, long stamp) {
         link.handle()
-                .exists(
+                .getData(
                         context.paths().entry(place.segment(), place.sequence(applied)),
                         false,
-                        (rc, path, ctx, stat) -> context.run(link, () -> looked(link, asked, applied, stamp, rc, stat)),
+                        (rc, path, ctx, data, stat) ->
+                                context.run(link, () -> looked(link, asked, applied, stamp, rc, data, stat)),
                         null);
     }
 
-    private void looked(LogConnection link, long asked, long applied, long stamp, int rc, Stat stat) {
+    private void looked(LogConnection link, long asked, long applied, long stamp, int rc, byte[] content, Stat stat) {
         Code code = LogContext.code(rc);
         if (code == Code.OK) {
             answer(
                     asked,
                     stat.getCzxid() == stamp
-                            ? new LogEvent.Verified()
+                            ? new LogEvent.Verified(Optional.of(Bytes.wrap(content)))
                             : behind("entry " + applied + " has the stamp " + stat.getCzxid() + ", this node applied "
                                     + stamp));
         } else if (code == Code.NONODE) {

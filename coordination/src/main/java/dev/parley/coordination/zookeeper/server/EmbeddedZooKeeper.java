@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final AtomicBoolean diskFull = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CountDownLatch started = new CountDownLatch(1);
+    private volatile BooleanSupplier mayJoinQuorum = () -> true;
     private volatile Server server;
 
     private EmbeddedZooKeeper(
@@ -238,7 +240,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             var storage = new DurableSnapLog(wanted.dataDir(), disk, listener);
             Server begun = standalone
                     ? StandaloneServer.start(wanted, storage)
-                    : QuorumMember.start(wanted, storage, memberships);
+                    : QuorumMember.start(wanted, storage, memberships, () -> mayJoinQuorum.getAsBoolean());
             starting.set(false);
             if (!failures.isEmpty()) {
                 begun.close();
@@ -348,6 +350,15 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         FOLLOWER,
         /** Without a leader; clients are not served. */
         LOOKING
+    }
+
+    /**
+     * Sets a check that runs after each election, before a leader can overwrite this server's log, or this server the logs of others.
+     *
+     * @param check may block for a few seconds; if it returns false, the server returns to the election
+     */
+    public void beforeJoiningQuorum(BooleanSupplier check) {
+        mayJoinQuorum = check;
     }
 
     public Mode mode() {

@@ -9,6 +9,7 @@ import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
@@ -50,9 +51,15 @@ final class QuorumMember implements Server {
         private final DurableSnapLog storage;
         private final ObservedDatabase database;
         private final MembershipStore memberships;
+        private final BooleanSupplier mayJoinQuorum;
 
-        Main(EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships) {
+        Main(
+                EmbeddedConfig config,
+                DurableSnapLog storage,
+                MembershipStore memberships,
+                BooleanSupplier mayJoinQuorum) {
             this.memberships = memberships;
+            this.mayJoinQuorum = mayJoinQuorum;
             this.config = config;
             this.storage = storage;
             this.database = new ObservedDatabase(storage);
@@ -64,6 +71,11 @@ final class QuorumMember implements Server {
             QuorumPeer made = new ReconfigurablePeer(memberships) {
                 @Override
                 public void setZabState(ZabState phase) {
+                    // Leaders and followers pass this point before they exchange any data. After an exception,
+                    // ZooKeeper returns to the election.
+                    if (phase == ZabState.DISCOVERY && !mayJoinQuorum.getAsBoolean()) {
+                        throw new IllegalStateException("this server must not join the elected quorum");
+                    }
                     timeouts.enter(phase, this);
                     super.setZabState(phase);
                 }
@@ -157,7 +169,8 @@ final class QuorumMember implements Server {
     }
 
     /** Takes over {@code storage}. */
-    static QuorumMember start(EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships) {
+    static QuorumMember start(
+            EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships, BooleanSupplier mayJoinQuorum) {
         QuorumPeerConfig parsed = new QuorumPeerConfig();
         try {
             parsed.parseProperties(properties(config));
@@ -166,7 +179,7 @@ final class QuorumMember implements Server {
         } catch (QuorumPeerConfig.ConfigException invalid) {
             throw new IllegalArgumentException("ZooKeeper refuses its settings: " + invalid.getMessage(), invalid);
         }
-        Main main = new Main(config, storage, memberships);
+        Main main = new Main(config, storage, memberships, mayJoinQuorum);
         Thread thread =
                 Thread.ofPlatform().name("zookeeper-" + config.myId()).daemon().start(() -> main.run(parsed));
         QuorumMember member = new QuorumMember(main, thread);

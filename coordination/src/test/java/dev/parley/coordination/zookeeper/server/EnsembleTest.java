@@ -19,6 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +93,25 @@ final class EnsembleTest {
         awaitServing(3);
         assertEquals(10, EmbeddedZooKeeperTest.count(running.get(2), "kept"));
         assertEquals(10, EmbeddedZooKeeperTest.count(running.get(3), "kept"));
+    }
+
+    @Test
+    void aMemberJoinsNoQuorumUntilItsCheckAllowsIt() throws Exception {
+        stop(1);
+        stop(2);
+        var allowed = new AtomicBoolean();
+        var refusals = new CountDownLatch(2);
+        running.get(3).beforeJoiningQuorum(() -> {
+            refusals.countDown();
+            return allowed.get();
+        });
+        start(1, false);
+
+        assertTrue(refusals.await(2, TimeUnit.MINUTES), "the member did not return to the election");
+        assertEquals(Optional.empty(), running.get(3).serving());
+
+        allowed.set(true);
+        awaitServing(3);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.parley.http.cli.doctor.ClusterCheck;
 import dev.parley.http.cli.doctor.ConfigCheck;
 import dev.parley.http.cli.doctor.Diagnosis;
 import dev.parley.http.cli.doctor.ExternalEnsembleCheck;
+import dev.parley.http.cli.doctor.HistoryCheck;
 import dev.parley.http.cli.doctor.IncidentCheck;
 import dev.parley.http.cli.doctor.RoleOverlapCheck;
 import dev.parley.http.cli.output.Colors;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
@@ -60,7 +62,10 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
     private static String text(Diagnosis finding, Colors colors) {
         String level = finding.level().name().toLowerCase(Locale.ROOT);
         return colors.state(String.format("%-8s", level)) + " " + finding.what()
-                + (finding.remedy().isEmpty() ? "" : System.lineSeparator() + " ".repeat(9) + finding.remedy());
+                + finding.remedy()
+                        .lines()
+                        .map(line -> System.lineSeparator() + " ".repeat(9) + line)
+                        .collect(Collectors.joining());
     }
 
     @Override
@@ -81,6 +86,11 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
     private List<Diagnosis> ofCluster() {
         JsonNode status = get("/v1/status").json();
         endpoint.stayOnCurrentNode(terminal);
+        List<Diagnosis> conflicts = HistoryCheck.of(status);
+        if (!conflicts.isEmpty()) {
+            // The remedies for other findings assume one history, and could destroy the other.
+            return conflicts;
+        }
         List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
                 answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));

@@ -111,6 +111,120 @@ final class DisasterTest {
     }
 
     @Test
+    void writesThatOnlyOneVotersZooKeeperHoldsSurviveAMajorityThatForgotThem() throws IOException {
+        IntStream.rangeClosed(1, 3).forEach(node -> start(node, peers(node)));
+        IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
+        awaitChain(1);
+        write(1);
+        assertNothingLost(3);
+        stop(2);
+        saveCopy(2);
+        start(2, peers(2));
+        awaitReady(2);
+        stop(3);
+        long common = status(1).path("revision").asLong();
+        write(1);
+        stopAll();
+        putCopyBack(2);
+        start(2, peers(2));
+        start(3, peers(3));
+        awaitWrite(3, "forked");
+
+        start(1, peers(1));
+        awaitConflict(1, 3);
+        assertEquals(503, client.get(httpPort(1), "/v1/kv/k0?consistency=stale").status());
+        awaitWrite(3, "still-serving");
+        String advice = run(1, "doctor", "--endpoint", url(3));
+        assertTrue(advice.contains("n1 (not serving) alone has its revisions " + (common + 1) + " to "), advice);
+
+        stopAll();
+        runAdvice(advice, "on n1: parley recover");
+        start(1, peers(1));
+        assertNothingLost(1);
+    }
+
+    @Test
+    void aFounderFromBeforeTheGrowthStopsAndStaysStopped() throws IOException {
+        start(1, Map.of());
+        awaitReady(1);
+        awaitChain(1);
+        stop(1);
+        saveCopy(1);
+        start(1, Map.of());
+        awaitReady(1);
+        start(2, joining(2, 1));
+        awaitReady(2);
+        ParleyProcess.await(
+                "the replacement",
+                () -> client.send(httpPort(2), "POST", "/v1/members/n1:replace?by=n2", "")
+                                .status()
+                        == 204);
+        write(2);
+        stop(1);
+        putCopyBack(1);
+
+        for (int starts = 0; starts < 2; starts++) {
+            start(1, Map.of());
+            awaitConflict(1, 2);
+            assertEquals(503, client.put(httpPort(1), "forked", "x").status());
+            write(2);
+        }
+
+        stop(1);
+        Files.move(data(1), directory.resolve("dropped"));
+        start(1, joining(1, 2));
+        assertNothingLost(1);
+        ParleyProcess.await("the end of the alarm", () -> !status(2).has("history_conflicts"));
+    }
+
+    private void saveCopy(int node) throws IOException {
+        try (Stream<Path> files = Files.walk(data(node))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve("copy").resolve(data(node).relativize(file)));
+            }
+        }
+    }
+
+    private void putCopyBack(int node) throws IOException {
+        Files.move(data(node), directory.resolve("forgotten"));
+        Files.move(directory.resolve("copy"), data(node));
+    }
+
+    /** Quotas need a format level above the first, and the cluster rises to the newest level in one step. */
+    private void awaitChain(int node) {
+        ParleyProcess.await(
+                "the newest format level",
+                () -> client.send(httpPort(node), "PUT", "/v1/quotas/unused/*", "{\"keys\":1}")
+                                        .status()
+                                / 100
+                        == 2);
+    }
+
+    private void awaitWrite(int node, String key) {
+        ParleyProcess.await(
+                "a write", () -> client.put(httpPort(node), key, "x").status() / 100 == 2);
+    }
+
+    private void awaitConflict(int stopped, int serving) {
+        ParleyProcess.await(
+                "the stop", () -> status(stopped).path("problem").asText().startsWith("history-conflict"));
+        ParleyProcess.await("the alarm", () -> status(serving)
+                .at("/history_conflicts/0/remote/active")
+                .asText()
+                .equals("false"));
+    }
+
+    /** Runs the first command in the doctor's advice that begins with this text. */
+    private static String runAdvice(String advice, String beginning) {
+        String line = advice.lines()
+                .map(String::strip)
+                .filter(text -> text.startsWith(beginning))
+                .findFirst()
+                .orElseThrow();
+        return run(0, line.replaceAll("^.*?: parley | > .*$", "").split(" "));
+    }
+
+    @Test
     void aRestoredNodeServesAloneAndItsPeersTakeItsClusterId() {
         backUpOneNode();
         String cluster = restore(1);
@@ -279,8 +393,7 @@ final class DisasterTest {
     private void write(int node) {
         for (int count = 0; count < 10; count++) {
             String key = "k" + acknowledged.size();
-            ParleyProcess.await(
-                    "a write", () -> client.put(httpPort(node), key, "x").status() / 100 == 2);
+            awaitWrite(node, key);
             acknowledged.add(key);
         }
     }

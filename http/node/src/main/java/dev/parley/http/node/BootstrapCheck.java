@@ -26,7 +26,6 @@ final class BootstrapCheck {
     private final boolean zookeeperBeganEmpty;
     private final AtomicBoolean followsLog;
     private volatile Optional<UUID> log = Optional.empty();
-    private final List<String> formerLogs;
     private final List<ZooKeeperPeer> others;
     private final PeerClient client;
     private final Map<ZooKeeperPeer, Word> lastAnswers = new ConcurrentHashMap<>();
@@ -35,19 +34,16 @@ final class BootstrapCheck {
      * @param mayBegin whether the configuration lets this node found a log
      * @param zookeeperBeganEmpty whether the embedded server had acknowledged nothing when this process began
      * @param followsLog whether the tables belong to a log
-     * @param formerLogs the logs that a recovery of this node has given up
      */
     BootstrapCheck(
             boolean mayBegin,
             boolean zookeeperBeganEmpty,
             boolean followsLog,
-            List<String> formerLogs,
             List<ZooKeeperPeer> others,
             PeerClient client) {
         this.mayBegin = mayBegin;
         this.zookeeperBeganEmpty = zookeeperBeganEmpty;
         this.followsLog = new AtomicBoolean(followsLog);
-        this.formerLogs = formerLogs;
         this.others = others;
         this.client = client;
     }
@@ -61,20 +57,6 @@ final class BootstrapCheck {
     /** Empty until the node has joined. */
     Optional<UUID> log() {
         return log;
-    }
-
-    /**
-     * A peer that has joined a cluster of another log than the tables here. Then the ZooKeeper data here is of another cluster, too, and
-     * must not mix with that of the peers. The first peer that has joined decides, so that a node which starts again asks one.
-     */
-    Optional<ZooKeeperPeer> peerOfAnotherLog(UUID own) {
-        for (ZooKeeperPeer peer : others) {
-            Optional<String> theirs = of(peer).map(Word::log).filter(known -> !known.isEmpty());
-            if (theirs.isPresent()) {
-                return theirs.get().equals(own.toString()) ? Optional.empty() : Optional.of(peer);
-            }
-        }
-        return Optional.empty();
     }
 
     /**
@@ -109,10 +91,6 @@ final class BootstrapCheck {
         return followsLog.get();
     }
 
-    List<String> formerLogs() {
-        return formerLogs;
-    }
-
     /** Whether the configuration lets this node found a log. */
     boolean mayBegin() {
         return mayBegin;
@@ -145,7 +123,7 @@ final class BootstrapCheck {
             boolean followsLog,
             boolean bringsData,
             boolean zookeeperEmpty,
-            String log,
+
             Optional<Set<Integer>> otherServers) {}
 
     private static Optional<Set<Integer>> serverIds(JsonNode array) {
@@ -162,7 +140,6 @@ final class BootstrapCheck {
                         content.path("follows_log").asBoolean(true),
                         content.path("brings_data").asBoolean(false),
                         content.path("zookeeper_empty").asBoolean(false),
-                        content.path("log").asText(""),
                         serverIds(content.path("other_servers")));
                 lastAnswers.put(peer, word);
                 yield Optional.of(word);

@@ -29,39 +29,30 @@ final class EnsembleStart {
         this.messages = setup.joinMessages();
     }
 
-    /** @return empty if the node stops first */
+    /** @return empty if the node stops first, or must not use ZooKeeper */
     Optional<Ensemble> ensemble() {
+        if (!tables.history().admit()) {
+            return Optional.empty();
+        }
         var guard = new EnsembleGuard(setup.config().dataDirectory());
         return switch (setup.config().zookeeper()) {
             case ZooKeeperSettings.External external -> {
                 if (tables.newLog().isPresent()) {
                     guard.forgetMembership();
-                } else {
-                    tables.history().requireLogInUse();
                 }
                 yield Optional.of(new Ensemble.External(external.hosts()));
             }
             case ZooKeeperSettings.Embedded embedded when tables.newLog().isPresent() -> beginAlone(embedded, guard);
             case ZooKeeperSettings.Embedded embedded -> {
                 runtime.replica().shut("peers");
-                tables.history().requireLogInUse();
                 progress.waitsFor("at the first start every peer must be there, and not all of "
                         + messages.urls(embedded.others()) + " answer");
-                tables.store()
-                        .log()
-                        // After a change of the voters, the founding addresses may belong to another cluster.
-                        .filter(log -> !guard.hasMembership())
-                        .flatMap(tables.bootstrap()::peerOfAnotherLog)
-                        .ifPresent(peer -> {
-                            throw new StartFailure(messages.otherCluster(peer.url()));
-                        });
-
                 yield tables.bootstrap()
                         .isFirstFormation(runtime.stop())
                         .filter(first ->
                                 embedded.others().isEmpty() && !guard.hasMembership() || canListen(embedded.self()))
                         .map(first -> {
-                            tables.history().requireClusterOf(tables.bootstrap());
+                            tables.adoption().requireClusterOf(tables.bootstrap());
                             guard.admit(embedded, () -> requireSameEnsembleAsPeers(embedded));
                             return server.open(embedded, first);
                         });
@@ -71,7 +62,6 @@ final class EnsembleStart {
 
     /** After a restore or a recovery, the node is the only voter until others have copied its data. */
     private Optional<Ensemble> beginAlone(ZooKeeperSettings.Embedded embedded, EnsembleGuard guard) {
-        tables.history().requireNoOtherLog(tables.newLog().orElseThrow().log());
         if (!embedded.others().isEmpty() && !canListen(embedded.self())) {
             return Optional.empty();
         }

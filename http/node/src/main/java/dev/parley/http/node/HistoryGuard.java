@@ -1,161 +1,263 @@
 package dev.parley.http.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.coordination.tls.PeerHttp;
-import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
-import dev.parley.coordination.zookeeper.log.RestoredClusters;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
-import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
-import dev.parley.http.node.directory.NodeDirectory;
+import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.ensemble.EnsembleGuard;
-import dev.parley.http.node.runtime.RestartRequired;
+import dev.parley.http.node.history.HistoryReport;
+import dev.parley.http.node.history.HistoryRule;
+import dev.parley.http.node.history.HistoryRule.Cause;
+import dev.parley.http.node.history.HistoryRule.Intent;
+import dev.parley.http.node.history.HistoryRule.Objection;
 import dev.parley.http.node.runtime.StartFailure;
-import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.http.node.runtime.StartTask;
+import dev.parley.store.replica.LocalReplica;
 import dev.parley.store.storage.StateStore;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.StreamSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a cluster to one history across a restore or a recovery, both of which begin a new log on one node.
+ * Applies {@link HistoryRule} before the node starts ZooKeeper, after each election in ZooKeeper, and every two seconds.
  *
- * <p>That node does not start while a node that it knows serves another log. Afterwards it reports the logs that it has given up, and a
- * node whose data comes from one of them exits. Empty nodes take the cluster's id from it, instead of founding a cluster of their own.
+ * <p>A node that has to yield keeps its data, and closes its ZooKeeper server so that no leader overwrites the server's log. The node
+ * keeps answering probes and requests for its status, so that both sides can describe the conflict. Only a node whose log an operator has
+ * already given up exits.
  */
-final class HistoryGuard {
+final class HistoryGuard implements InternalApi.HistoryExchange {
 
-    /** Short, because every start waits so long for a node that hangs. {@link #watch} catches up on what a start has missed. */
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(1);
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
+    private static final String PROBLEM = "history-conflict";
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+    private static final Duration ANSWER_POLL = Duration.ofMillis(2);
 
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    /**
+     * @param members the URLs of the other nodes that are known without ZooKeeper
+     * @param listening completes when other nodes can probe this node
+     * @param exit is given the reason if the node has to exit
+     */
+    record Parts(
+            StateStore store,
+            OwnHistory own,
+            NodeServer server,
+            Supplier<List<String>> members,
+            CompletableFuture<?> listening,
+            HistoryAlarm alarm,
+            Consumer<String> exit) {}
 
-    /** A node that is ready asks once a minute, because the old voters may have formed a majority among themselves. */
-    private static final int ROUNDS_WHILE_READY = 30;
+    private final NodeSetup setup;
+    private final NodeRuntime runtime;
+    private final Parts parts;
+    private final NodeIdentity identity;
+    private final HistoryProbes probes;
 
-    private final NodeConfig config;
-    private final ClusterAccess cluster;
-    private final NodeDirectory directory;
-    private final StateStore store;
-    private final Supplier<List<String>> otherNodes;
+    /** A recovery removes all other members, but a rival history would appear at their addresses. */
+    private final List<String> membersBeforeRecovery;
 
-    /** @param otherNodes the URLs of the nodes that are known without ZooKeeper */
-    HistoryGuard(ClusterAccess cluster, NodeDirectory directory, StateStore store, Supplier<List<String>> otherNodes) {
-        this.config = cluster.config();
-        this.cluster = cluster;
-        this.directory = directory;
-        this.store = store;
-        this.otherNodes = otherNodes;
+    private final CompletableFuture<String> stopped = new CompletableFuture<>();
+
+    HistoryGuard(NodeSetup setup, NodeRuntime runtime, Parts parts) {
+        this.setup = setup;
+        this.runtime = runtime;
+        this.parts = parts;
+        this.identity = setup.directory().identity();
+        this.probes = runtime.own(
+                new HistoryProbes(setup.cluster(), runtime.environment().nanos()));
+        this.membersBeforeRecovery =
+                identity.newLog().isPresent() ? parts.members().get() : List.of();
     }
 
-    /** @throws StartFailure if an embedded ensemble of one with this log would be a second cluster */
-    void requireNoOtherLog(UUID newLog) {
-        Predicate<JsonNode> hasOtherLog = answer ->
-                !List.of("", newLog.toString()).contains(answer.path("log").asText());
-        findNode(new PeerClient(cluster.secret(), cluster.peers()), hasOtherLog).ifPresent(url -> {
-            throw new StartFailure(
-                    "the data in " + directory.path() + " begins a new cluster, but the node at " + url
-                            + " still runs with other data; stop all other nodes first, and start them again with empty directories");
-        });
+    @Override
+    public HistoryReport exchange(Optional<String> callersReport) {
+        callersReport.ifPresent(probes::received);
+        return parts.own().report();
     }
 
-    /** @throws StartFailure if another node has given up the log that this node's data comes from */
-    void requireLogInUse() {
-        Optional<String> log = store.log().map(UUID::toString).or(directory.identity()::knownLog);
-        var client = new PeerClient(cluster.secret(), cluster.peers(), START_TIMEOUT);
-        Optional<String> survivor = log.flatMap(own -> nodeThatGaveUp(own, client));
+    /**
+     * Waits until the node may use ZooKeeper, and then keeps checking in the background.
+     *
+     * @return false if the node must not use ZooKeeper, or is stopping
+     * @throws StartFailure if the node has to exit
+     */
+    boolean admit() {
+        boolean hasHistory =
+                parts.store().log().isPresent() || identity.knownLog().isPresent();
+        if (hasHistory && !urls().isEmpty()) {
+            // Of two nodes that start at the same time, at least one must reach the other.
+            StartTask.result(parts.listening());
+            while (!checkStart() && runtime.stop().of(RETRY_PAUSE)) {}
+        }
+        parts.server().beforeJoiningQuorum(this::mayJoinQuorum);
+        Thread.ofVirtual().name("history-guard").start(this::watch);
+        return !stopped.isDone() && !runtime.stop().isOver();
+    }
+
+    /** Stops the replica too when the node stops serving, even if the node already has. */
+    void protect(LocalReplica replica) {
+        var unused = stopped.thenAccept(detail -> replica.stopServing(PROBLEM, detail));
+    }
+
+    /** Returns false while the node has to wait. */
+    private boolean checkStart() {
+        probes.send(parts.own().report(), urls()).join();
+        if (parts.store().log().isEmpty()) {
+            leaveReplacedEnsemble();
+            return true;
+        }
+        Optional<Objection> found = judge(Intent.START);
+        if (found.isEmpty()) {
+            runtime.replica().shut("starting");
+            return true;
+        }
+        Objection objection = found.get();
+        switch (objection.cause()) {
+            case REPLACED, FOREIGN_LOG -> throw new StartFailure(explain(objection));
+            case UNDECIDED -> runtime.replica().suspend(PROBLEM + ": " + explain(objection), parts.store());
+            case RIVAL_RECOVERY, SUPERSEDED, CONTRADICTED -> stop(objection);
+        }
+        return stopped.isDone();
+    }
+
+    /** An operator who removed only the tables after a recovery wants a new copy, but ZooKeeper's data still belongs to the old log. */
+    private void leaveReplacedEnsemble() {
+        Optional<HistoryReport> survivor = probes.recent().stream()
+                .filter(other -> identity.knownLog()
+                        .filter(other.replacedLogs()::contains)
+                        .isPresent())
+                .findFirst();
         if (survivor.isEmpty()) {
             return;
         }
-        // An operator who has only removed the tables wants a new copy. A server that has no peers could not find the
-        // new voters.
-        boolean findsCluster = !(config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded)
-                || !embedded.others().isEmpty();
-        if (store.log().isPresent() || !findsCluster) {
-            throw new StartFailure(givenUpBy(survivor.get()));
+        // A server without configured peers could not find the new voters.
+        if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
+                && embedded.others().isEmpty()) {
+            throw new StartFailure(explain(new Objection(Cause.REPLACED, survivor.get())));
         }
-        EmbeddedZooKeeper.setAsideData(directory.zookeeper());
-        new EnsembleGuard(directory.path()).forgetMembership();
+        EmbeddedZooKeeper.setAsideData(setup.directory().zookeeper());
+        new EnsembleGuard(setup.directory().path()).forgetMembership();
     }
 
-    /** Ends a node that could not reach the recovered node at its start, or that was running during the recovery. */
-    void watch(BooleanSupplier isReady, Consumer<String> end, StopSignal stop) {
-        var client = new PeerClient(cluster.secret(), cluster.peers());
-        for (long round = 1; stop.of(CHECK_INTERVAL); round++) {
-            if (!isReady.getAsBoolean() || round % ROUNDS_WHILE_READY == 0) {
-                store.log()
-                        .flatMap(log -> nodeThatGaveUp(log.toString(), client))
-                        .map(this::givenUpBy)
-                        .ifPresent(end);
+    /** Waits only for a majority of the voters, so that a failed leader does not delay its own replacement. */
+    private boolean mayJoinQuorum() {
+        HistoryReport own = parts.own().report();
+        long begun = runtime.nanos();
+        if (!own.chain().isEmpty()) {
+            CompletableFuture<Void> answered = probes.send(own, urls());
+            while (!answered.isDone()
+                    && !HistoryRule.confirmsQuorum(own, probes.since(begun))
+                    && runtime.stop().of(ANSWER_POLL)) {}
+        }
+        if (judge(Intent.JOIN_QUORUM).isEmpty() && !stopped.isDone()) {
+            return true;
+        }
+        runtime.stop().of(RETRY_PAUSE);
+        return false;
+    }
+
+    private void watch() {
+        while (runtime.stop().of(INTERVAL)) {
+            try {
+                checkOnce();
+            } catch (RuntimeException failure) {
+                if (!runtime.stop().isOver()) {
+                    LOG.atWarn().setCause(failure).log("comparing histories failed, and will be retried");
+                }
             }
         }
     }
 
-    private Optional<String> nodeThatGaveUp(String log, PeerClient client) {
-        return findNode(client, answer -> StreamSupport.stream(
-                        answer.path("former_logs").spliterator(), false)
-                .anyMatch(former -> former.asText().equals(log)));
-    }
-
-    private String givenUpBy(String survivor) {
-        return "the data in " + directory.path() + " comes from a log that the cluster gave up when the node at "
-                + survivor + " was recovered; choose an empty directory with --data, and join that node";
-    }
-
-    /** Asks all nodes at once, so that their timeouts do not add up. */
-    private Optional<String> findNode(PeerClient client, Predicate<JsonNode> wanted) {
-        PeerHttp http = cluster.peers();
-        List<CompletableFuture<Optional<String>>> answers = otherNodes.get().stream()
-                .distinct()
-                .map(url -> CompletableFuture.supplyAsync(
-                        () -> Optional.of(http.url(url))
-                                .filter(shown -> client.get(url, InternalApi.FRESHNESS)
-                                                instanceof PeerClient.Reply.Answer(var content)
-                                        && wanted.test(content)),
-                        Thread::startVirtualThread))
-                .toList();
-        return answers.stream().flatMap(answer -> answer.join().stream()).findFirst();
-    }
-
-    /** @throws StartFailure if this node has no data, and its peers have that of a cluster with another id */
-    void requireClusterOf(BootstrapCheck peers) {
-        if (store.log().isEmpty()) {
-            peers.otherClusterOfPeers(cluster.id()).ifPresent(id -> {
-                throw adopt(id);
-            });
+    private void checkOnce() {
+        // A probe informs both nodes, so each pair of nodes needs only one probe per interval.
+        Set<String> silent = urls();
+        probes.since(runtime.nanos() - INTERVAL.toNanos())
+                .forEach(report -> silent.remove(report.sender().url()));
+        if (!silent.isEmpty()) {
+            probes.send(parts.own().report(), silent).join();
+        }
+        judge(Intent.CONTINUE).ifPresent(this::stop);
+        if (!stopped.isDone()) {
+            probes.recent().forEach(parts.own()::learnFrom);
+            forgetResolvedConflict();
         }
     }
 
-    /** Returns whether an empty node may found its cluster in an external ZooKeeper; false if that is not known yet. */
-    boolean mayFoundIn(EnsembleConnection connection) {
-        if (config.clusterId().isPresent() || !(config.zookeeper() instanceof ZooKeeperSettings.External)) {
-            return true;
-        }
-        Optional<List<String>> restored = RestoredClusters.beside(connection);
-        if (restored.isEmpty() || restored.get().isEmpty()) {
-            return restored.isPresent();
-        }
-        if (restored.get().size() > 1) {
-            throw new StartFailure("ZooKeeper holds the restored clusters " + String.join(", ", restored.get())
-                    + "; choose an empty directory with --data, and name one of them with --cluster.id");
-        }
-        throw adopt(restored.get().getFirst());
+    private Optional<Objection> judge(Intent intent) {
+        List<HistoryReport> others = probes.recent();
+        HistoryReport own = parts.own().report();
+        var rule = new HistoryRule(own, others);
+        parts.alarm().update(own, rule.conflicts());
+        return rule.decide(intent);
     }
 
-    /** Makes this node take the id of the cluster that it has found, if it may. Returns what ends this attempt to start. */
-    private StartFailure adopt(String id) {
-        String found = "the other nodes belong to the cluster " + id + ", not to " + cluster.id();
-        if (config.clusterId().isPresent() || directory.identity().knownLog().isPresent()) {
-            return new StartFailure(found + "; choose an empty directory with --data, and leave cluster.id out");
+    private void stop(Objection objection) {
+        String detail = explain(objection);
+        if (!stopped.isDone()) {
+            LOG.atError()
+                    .addKeyValue("reason", detail)
+                    .log("this node stops serving and keeps its data; run parley doctor");
+            runtime.replica().stop(PROBLEM + ": " + detail, parts.store());
+            stopped.complete(detail);
+            parts.server().close();
+            // The witness may be no member in this node's history, and a restart must not end the conflict.
+            identity.rememberConflictingNode(objection.witness().sender().url());
         }
-        directory.identity().adoptCluster(id);
-        return new RestartRequired(found);
+        if (objection.cause() == Cause.REPLACED) {
+            parts.exit().accept(detail);
+        }
+    }
+
+    private void forgetResolvedConflict() {
+        identity.conflictingNode()
+                .filter(url -> parts.alarm().conflicts().isEmpty())
+                .filter(url -> probes.recent().stream()
+                        .anyMatch(report -> report.sender().url().equals(url)))
+                .ifPresent(url -> identity.rememberConflictingNode(""));
+    }
+
+    private Set<String> urls() {
+        Set<String> urls = new HashSet<>(parts.members().get());
+        urls.addAll(membersBeforeRecovery);
+        identity.conflictingNode().ifPresent(urls::add);
+        return urls;
+    }
+
+    private String explain(Objection objection) {
+        String url = setup.cluster().peers().url(objection.witness().sender().url());
+        String data = "the data in " + setup.directory().path();
+        return switch (objection.cause()) {
+            case REPLACED ->
+                data + " comes from a log that the cluster gave up in a recovery, as the node at " + url + " reports; "
+                        + unsharedRevisions(objection.witness())
+                        + "choose an empty directory with --data, and join that node";
+            case FOREIGN_LOG ->
+                identity.newLog().isEmpty()
+                        ? setup.joinMessages().otherCluster(url)
+                        : data + " begins a new cluster, but the node at " + url
+                                + " still runs with other data; stop all other nodes first, and start them again with empty directories";
+            case RIVAL_RECOVERY ->
+                "this node and the node at " + url + " continue different recoveries of the same cluster";
+            case SUPERSEDED -> "the node at " + url + " holds a different history with a newer list of voters";
+            case CONTRADICTED ->
+                "the cluster's log, which the voter at " + url + " follows, contradicts this node's tables";
+            case UNDECIDED ->
+                "the voter at " + url + " holds a different history, and neither history has a majority yet";
+        };
+    }
+
+    private String unsharedRevisions(HistoryReport survivor) {
+        HistoryReport own = parts.own().report();
+        long common = own.chain().commonRevision(survivor.chain());
+        return own.revision() > common
+                ? "the cluster may lack revisions " + (common + 1) + " to " + own.revision() + ", which parley extract "
+                        + setup.directory().path() + " --changed-after " + common + " prints; "
+                : "";
     }
 }

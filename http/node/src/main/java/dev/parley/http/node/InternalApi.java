@@ -3,6 +3,7 @@ package dev.parley.http.node;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.cluster.SnapshotOffers;
+import dev.parley.http.node.history.HistoryReport;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -31,7 +32,14 @@ final class InternalApi implements InternalAnswers {
     private final String cluster;
     private final Supplier<String> connect;
     private final Supplier<BootstrapCheck> freshness;
+    private final HistoryExchange histories;
     private final Supplier<SnapshotOffers> snapshots;
+
+    interface HistoryExchange {
+
+        /** Takes the encoded report of a node that probes this one, and returns this node's report. May block until the tables are open. */
+        HistoryReport exchange(Optional<String> callersReport);
+    }
 
     /**
      * @param secret is sent, and signs
@@ -47,6 +55,7 @@ final class InternalApi implements InternalAnswers {
             String cluster,
             Supplier<String> connect,
             Supplier<BootstrapCheck> freshness,
+            HistoryExchange histories,
             Supplier<SnapshotOffers> snapshots) {
         this.self = self;
         this.secret = bytesOf(secret);
@@ -56,6 +65,7 @@ final class InternalApi implements InternalAnswers {
         this.cluster = cluster;
         this.connect = connect;
         this.freshness = freshness;
+        this.histories = histories;
         this.snapshots = snapshots;
     }
 
@@ -118,16 +128,18 @@ final class InternalApi implements InternalAnswers {
     }
 
     @Override
-    public String answer(String path) {
+    public String answer(String path, Optional<String> history) {
         return switch (path) {
             case FRESHNESS -> {
                 BootstrapCheck now = freshness.get();
+                HistoryReport own = histories.exchange(history);
+                // Earlier releases read "former_logs" and "log" instead of "history".
                 yield "{\"cluster\":\"" + cluster + "\",\"follows_log\":" + now.followsLog() + ",\"former_logs\":"
-                        + now.formerLogs().stream()
+                        + own.replacedLogs().stream()
                                 .map(log -> "\"" + log + "\"")
                                 .toList() + ",\"zookeeper_empty\":"
                         + now.zookeeperBeganEmpty() + ",\"other_servers\":" + now.otherServerIds() + ",\"log\":\""
-                        + now.log().map(UUID::toString).orElse("") + "\"}";
+                        + now.log().map(UUID::toString).orElse("") + "\",\"history\":\"" + own.encode() + "\"}";
             }
             case JOIN ->
                 "{\"cluster\":\"" + cluster + "\",\"zookeeper_connect\":\"" + connect.get() + "\",\"node\":\""

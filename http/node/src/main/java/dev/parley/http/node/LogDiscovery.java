@@ -66,7 +66,7 @@ final class LogDiscovery {
             return LogFormation.form(
                     connection,
                     known,
-                    () -> tables.bootstrap().mayFound() && tables.history().mayFoundIn(connection),
+                    () -> tables.bootstrap().mayFound() && tables.adoption().mayFoundIn(connection),
                     runtime.environment().ids());
         }
         Formed formed = tables.newLog()
@@ -98,7 +98,7 @@ final class LogDiscovery {
                 shutUntilDecided(reason, detail);
             }
             case PEERS_NOT_FRESH -> {
-                tables.history().requireClusterOf(tables.bootstrap());
+                tables.adoption().requireClusterOf(tables.bootstrap());
                 runtime.replica().shut(reason.code());
                 progress.waitsFor(messages.ensemble() + " is empty: " + detail);
                 progress.warnOnce(reason.code(), detail);

@@ -99,6 +99,9 @@ public final class Node implements AutoCloseable {
 
     /** The same in words for a person, without an end mark. */
     public String waitsFor() {
+        if (parts.runtime().replica().isConflicted()) {
+            return missing() + "; parley doctor shows what to do";
+        }
         return parts.runtime().replica().isJoined()
                 ? "it follows the cluster's log and is not up to date: " + missing()
                 : parts.state().progress().waitsFor();

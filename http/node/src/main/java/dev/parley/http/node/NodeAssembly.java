@@ -154,8 +154,18 @@ final class NodeAssembly {
                 gossip.mesh()::suspected,
                 overridesPeers,
                 environment.nanos());
+        var alarm = new HistoryAlarm(board.events());
         var state = new NodeState(
-                setup, progress, server, voters, gossip.mesh(), storeFiles, exposure, environment.nanos(), startNanos);
+                setup,
+                progress,
+                server,
+                voters,
+                gossip.mesh(),
+                storeFiles,
+                exposure,
+                alarm,
+                environment.nanos(),
+                startNanos);
         var outgoing = runtime.own(new OutgoingPost(
                 new Surroundings(config, runtime.replica(), () -> servers(voters))::rule,
                 config.hooks().key().map(BodySignature::new)));
@@ -183,7 +193,7 @@ final class NodeAssembly {
                 runtime.faults(),
                 environment));
 
-        var agreed = new ReplicaAssembly(setup, runtime, storeFiles);
+        var agreed = new ReplicaAssembly(setup, runtime, storeFiles, alarm);
         var services = new NodeServices(
                 runtime.replica(),
                 state,
@@ -198,7 +208,7 @@ final class NodeAssembly {
         // Both take their time, and neither needs the other to begin.
         StartTask.run("listen", http, () -> runtime.own(port.listen(id, cluster, services, audit, mark)));
         try {
-            agreed.open(progress, server, voters, board, gossip, monitor::mustEnd);
+            agreed.open(progress, server, voters, board, gossip, http, monitor::mustEnd);
             agreed.startLoops(board.events(), gossip, outgoing);
             tls.ifPresent(ours -> follow(ours, cluster, board.events()));
             config.voters()
@@ -284,6 +294,7 @@ final class NodeAssembly {
                         .map(hosts -> hosts + ClusterAccess.ROOT)
                         .orElseGet(cluster::connectForOthers),
                 agreed::bootstrap,
+                report -> agreed.history().exchange(report),
                 agreed::snapshots);
     }
 

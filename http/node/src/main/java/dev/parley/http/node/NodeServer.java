@@ -14,6 +14,7 @@ import dev.parley.http.node.ensemble.StoredVoters;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.replica.FaultHandler;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The {@link OwnServer} of a node, whether the node started with it or gets it later. Thread-safe. */
 final class NodeServer implements OwnServer, AutoCloseable {
@@ -21,6 +22,7 @@ final class NodeServer implements OwnServer, AutoCloseable {
     private final NodeSetup setup;
     private final FaultHandler faults;
     private volatile Optional<Running> running = Optional.empty();
+    private volatile BooleanSupplier mayJoinQuorum = () -> true;
     private boolean closed;
 
     NodeServer(NodeSetup setup, FaultHandler faults) {
@@ -34,6 +36,11 @@ final class NodeServer implements OwnServer, AutoCloseable {
         var ensemble = new Ensemble.Embedded(server);
         running = Optional.of(new Running(ensemble, describe(setup.cluster())));
         return ensemble;
+    }
+
+    /** Applies to the servers that start later; see {@link EmbeddedZooKeeper#beforeJoiningQuorum}. */
+    void beforeJoiningQuorum(BooleanSupplier check) {
+        mayJoinQuorum = check;
     }
 
     @Override
@@ -94,7 +101,10 @@ final class NodeServer implements OwnServer, AutoCloseable {
                     setup.config().backups(),
                     why -> faults.fault(why, new IllegalStateException(why)));
             return switch (opening) {
-                case EmbeddedZooKeeper.Opening.Started started -> started.server();
+                case EmbeddedZooKeeper.Opening.Started started -> {
+                    started.server().beforeJoiningQuorum(mayJoinQuorum);
+                    yield started.server();
+                }
                 case EmbeddedZooKeeper.Opening.Refused refused -> throw new StartFailure(refused.message());
             };
         } catch (ServerStartException failure) {

@@ -1,6 +1,7 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.gossip.Mesh;
+import dev.parley.http.api.cluster.HistoryConflict;
 import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.cluster.Voters;
 import dev.parley.http.node.config.ZooKeeperSettings;
@@ -24,6 +25,7 @@ record NodeState(
         Mesh mesh,
         StoreFiles storeFiles,
         Exposure exposure,
+        HistoryAlarm alarm,
         LongSupplier nanos,
         long startNanos)
         implements NodeFacts {
@@ -89,6 +91,11 @@ record NodeState(
     @Override
     public long tableBytes() {
         return tables().map(LocalTables::bytes).orElse(0L);
+    }
+
+    @Override
+    public List<HistoryConflict> historyConflicts() {
+        return alarm.conflicts();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -52,10 +53,17 @@ final class PeerClient {
 
     Reply get(String url, String path) {
         try (HttpClient client = peers.client(patience)) {
+            return get(client, url, path, Map.of());
+        }
+    }
+
+    /** For callers that ask often enough to keep their connections open. */
+    Reply get(HttpClient client, String url, String path, Map<String, String> headers) {
+        try {
             var request = HttpRequest.newBuilder(URI.create(peers.url(url) + path))
-                    .header(InternalAnswers.SECRET_HEADER, secret)
-                    .build();
-            var answer = WholeAnswer.within(patience, client, request, HttpResponse.BodyHandlers.ofString());
+                    .header(InternalAnswers.SECRET_HEADER, secret);
+            headers.forEach(request::header);
+            var answer = WholeAnswer.within(patience, client, request.build(), HttpResponse.BodyHandlers.ofString());
             return switch (answer.statusCode()) {
                 case 200 -> new Reply.Answer(JSON.readTree(answer.body()));
                 case 403 -> new Reply.Forbidden();

@@ -10,6 +10,7 @@ import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.http.api.cluster.SnapshotOffers;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.directory.CommittedReplay;
 import dev.parley.http.node.directory.LocalTables;
 import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeDirectory;
@@ -20,6 +21,8 @@ import dev.parley.http.node.ensemble.VoterService;
 import dev.parley.http.node.runtime.StartTask;
 import dev.parley.http.node.snapshot.SnapshotFetch;
 import dev.parley.http.node.snapshot.SnapshotLender;
+import dev.parley.store.log.LogPage;
+import dev.parley.store.storage.StateStore;
 import dev.parley.store.table.TableStore;
 import dev.parley.store.view.ClusterEvents.Field;
 import java.util.ArrayList;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -37,19 +41,27 @@ final class ReplicaAssembly {
     private final NodeSetup setup;
     private final NodeRuntime runtime;
     private final StoreFiles storeFiles;
+    private final HistoryAlarm alarm;
+    private final CompletableFuture<HistoryGuard> history = new CompletableFuture<>();
     private final CompletableFuture<BootstrapCheck> bootstrap = new CompletableFuture<>();
     private final CompletableFuture<SnapshotLender> lender = new CompletableFuture<>();
     private CompletableFuture<Void> joined = CompletableFuture.completedFuture(null);
 
-    ReplicaAssembly(NodeSetup setup, NodeRuntime runtime, StoreFiles storeFiles) {
+    ReplicaAssembly(NodeSetup setup, NodeRuntime runtime, StoreFiles storeFiles, HistoryAlarm alarm) {
         this.setup = setup;
         this.runtime = runtime;
         this.storeFiles = storeFiles;
+        this.alarm = alarm;
     }
 
     /** Waits until the tables are open. */
     BootstrapCheck bootstrap() {
         return bootstrap.join();
+    }
+
+    /** Waits until the tables are open. */
+    HistoryGuard history() {
+        return history.join();
     }
 
     /** There are none until the tables are open. */
@@ -65,6 +77,7 @@ final class ReplicaAssembly {
     /** The start has failed: releases those who wait for the tables, and waits until joining has ended. */
     void abandon() {
         bootstrap.cancel(false);
+        history.cancel(false);
         lender.cancel(false);
         Node.awaitEnd(joined);
     }
@@ -72,6 +85,7 @@ final class ReplicaAssembly {
     /**
      * Opens the tables, and begins to join the cluster.
      *
+     * @param listening completes when the HTTP port is open
      * @param end is given the reason if the node cannot stay in the cluster
      */
     void open(
@@ -80,8 +94,18 @@ final class ReplicaAssembly {
             VoterService voters,
             StatusBoard board,
             GossipParts gossip,
+            CompletableFuture<?> listening,
             Consumer<String> end) {
-        OpenTables tables = openTables(progress);
+        OpenTables tables = openTables(
+                progress,
+                store -> new HistoryGuard.Parts(
+                        store,
+                        new OwnHistory(setup, store, runtime.replica(), server, voters),
+                        server,
+                        () -> urlsKnownOfOthers(setup.self().node(), setup.directory()),
+                        listening,
+                        alarm,
+                        end));
         if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded embedded
                 && !embedded.others().isEmpty()) {
             new PeerPromotion(setup.config().dataDirectory(), setup.self().node(), embedded, voters, runtime.replica())
@@ -96,15 +120,17 @@ final class ReplicaAssembly {
             join.run(ensembleStart, discovery, replicaStart);
             return null;
         });
-        Thread.ofVirtual().name("history-guard").start(() -> tables.history()
-                .watch(() -> runtime.replica().status().ready(), end, runtime.stop()));
     }
 
-    private OpenTables openTables(JoinProgress progress) {
+    private OpenTables openTables(JoinProgress progress, Function<StateStore, HistoryGuard.Parts> guardParts) {
         NodeDirectory directory = setup.directory();
         ClusterAccess cluster = setup.cluster();
         String self = setup.self().node();
         List<String> others = urlsKnownOfOthers(self, directory);
+        // No other server can overwrite the log of a node that is alone.
+        Optional<LogPage> replayed = others.isEmpty()
+                ? Optional.empty()
+                : CommittedReplay.run(directory, runtime.environment().nanos());
         TableStore store = LocalTables.open(
                 directory.tables(),
                 setup.config().storage(),
@@ -129,8 +155,16 @@ final class ReplicaAssembly {
                 runtime.environment().ids(),
                 runtime.stop(),
                 progress::rebuild);
-        var history = new HistoryGuard(cluster, directory, store, () -> urlsKnownOfOthers(self, directory));
-        return new OpenTables(store, newLog, check, history, snapshots, lender.join());
+        history.complete(new HistoryGuard(setup, runtime, guardParts.apply(store)));
+        return new OpenTables(
+                store,
+                newLog,
+                check,
+                history.join(),
+                new ClusterAdoption(setup, store),
+                replayed,
+                snapshots,
+                lender.join());
     }
 
     /** Starts what works on the agreed state: votes on the configuration, hooks, and the comparison of digests. */
@@ -155,7 +189,12 @@ final class ReplicaAssembly {
                 runtime.replica(),
                 new PeerClient(cluster.secret(), cluster.peers())::get,
                 what -> events.add(Event.INTEGRITY, "digest_differs", "", new Field("what", what)),
-                storeFiles::giveUp);
+                (store, why) -> {
+                    // A different history is not damage, and only an operator may discard it.
+                    if (alarm.conflicts().isEmpty()) {
+                        storeFiles.giveUp(store, why);
+                    }
+                });
         runtime.loops().part("digests").execute(() -> digests.run(runtime.stop()));
     }
 
@@ -181,18 +220,16 @@ final class ReplicaAssembly {
         // Tables that are gone are no beginning: what they followed may be all that is left.
         boolean followsLog =
                 store.log().isPresent() || directory.identity().knownLog().isPresent();
-        List<String> formerLogs = directory.identity().formerLogs();
         var client = new PeerClient(cluster.secret(), cluster.peers());
         return switch (setup.config().zookeeper()) {
             case ZooKeeperSettings.External external ->
-                new BootstrapCheck(external.mayFound(), false, followsLog, formerLogs, List.of(), client);
+                new BootstrapCheck(external.mayFound(), false, followsLog, List.of(), client);
             case ZooKeeperSettings.Embedded embedded ->
                 new BootstrapCheck(
                         true,
                         EmbeddedZooKeeper.holdsNoTransaction(
                                 cluster.embedded(directory.zookeeper()).orElseThrow()),
                         followsLog,
-                        formerLogs,
                         embedded.others(),
                         client);
         };

@@ -11,7 +11,9 @@ import dev.parley.coordination.zookeeper.log.ZooKeeperLog;
 import dev.parley.coordination.zookeeper.recipe.AnnouncedMember;
 import dev.parley.coordination.zookeeper.recipe.MemberAnnouncement;
 import dev.parley.http.node.config.ZooKeeperSettings;
+import dev.parley.http.node.directory.CommitMark;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.store.log.LogEvent;
 import dev.parley.store.replica.LocalReplica;
 import dev.parley.store.replica.ReplicaConfig;
 import java.time.Duration;
@@ -78,16 +80,24 @@ final class ReplicaStart {
                 EnsembleQuota.logBytesMax(connection, setup.config().storage().logBytesMax());
         progress.logBytesMax(logBytesMax);
         progress.entryBytesMax(entryBytesMax);
+        CommitMark mark = runtime.own(CommitMark.open(setup.directory(), log));
         var replica = runtime.own(LocalReplica.start(new LocalReplica.Parts(
                 replicaConfig(url, logBytesMax),
                 tables.store(),
                 listener -> ZooKeeperLog.open(
-                        connection, log, LogConfig.of(entryBytesMax), Optional.of(readIndexes), listener),
+                        connection, log, LogConfig.of(entryBytesMax), Optional.of(readIndexes), event -> {
+                            if (event instanceof LogEvent.Entries(var entries) && !connection.isExternal()) {
+                                mark.advanceTo(entries.getLast());
+                            }
+                            listener.accept(event);
+                        }),
                 tables.snapshots(),
                 environment.nanos(),
                 environment.epochMillis(),
                 environment.ids(),
                 runtime.faults())));
+        tables.history().protect(replica);
+        tables.replayed().ifPresent(replica.logTail().orElseThrow()::prepend);
         setup.directory().identity().rememberLog(log.toString());
         tables.lender().holdBy(replica::retainLog);
         tables.bootstrap().joined(log);

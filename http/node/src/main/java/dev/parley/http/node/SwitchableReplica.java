@@ -5,6 +5,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogTail;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.function.UnaryOperator;
  *    |        ^          ^
  *    +--> Reading -------+     the log is out of reach, what is on disk can be read
  * </pre>
+ *
+ * A conflict between histories leads from any stage to {@code Conflicted}.
  */
 final class SwitchableReplica implements Replica {
     private final LongSupplier nanos;
@@ -47,12 +50,20 @@ final class SwitchableReplica implements Replica {
 
     /** Where the node is in its life. */
     sealed interface Stage {
+
+        default boolean isPermanent() {
+            return this instanceof Conflicted conflicted && conflicted.permanent();
+        }
+
         /** @param broken whether only an operator can change it */
         record Shut(String missing, boolean broken) implements Stage {}
 
         record Reading(String missing, Replica tables) implements Stage {}
 
         record Open(Replica replica) implements Stage {}
+
+        /** @param permanent whether no other stage can follow */
+        record Conflicted(String problem, StateStore store, boolean permanent) implements Stage {}
 
         /** Requests that run go on; nobody should send new ones. */
         record Closing(Replica replica) implements Stage {}
@@ -74,12 +85,33 @@ final class SwitchableReplica implements Replica {
         enter(former -> new Stage.Open(replica));
     }
 
+    /** Refuses all requests until the next stage. The tables stay visible, so that operators can authenticate and read the status. */
+    void suspend(String problem, StateStore store) {
+        enter(former -> new Stage.Conflicted(problem, store, false));
+    }
+
+    /** Like {@link #suspend}, but until the node is restarted. */
+    void stop(String problem, StateStore store) {
+        enter(former -> new Stage.Conflicted(problem, store, true));
+    }
+
+    boolean isConflicted() {
+        return current.get().stage() instanceof Stage.Conflicted;
+    }
+
+    /** Whether the node serves nothing until it is restarted. */
+    boolean isStopped() {
+        return current.get().stage().isPermanent()
+                || isJoined() && !status().problem().isEmpty();
+    }
+
     void close() {
         enter(former -> new Stage.Closing(behind(former)));
     }
 
     private void enter(UnaryOperator<Stage> next) {
-        Current former = current.getAndUpdate(now -> Current.of(next.apply(now.stage())));
+        Current former = current.getAndUpdate(
+                now -> Current.of(now.stage().isPermanent() ? now.stage() : next.apply(now.stage())));
         former.waiting().forEach(waiting -> waiting.complete(null));
     }
 
@@ -97,13 +129,16 @@ final class SwitchableReplica implements Replica {
                 Status status = replica.status();
                 yield status.ready() ? "" : status.problem().isEmpty() ? "catching-up" : status.problem();
             }
+            case Stage.Conflicted conflicted -> conflicted.problem();
             case Stage.Closing(Replica replica) -> "stopping";
         };
     }
 
     private Replica behind(Stage now) {
         return switch (now) {
-            case Stage.Shut(String missing, boolean broken) -> new Nothing(missing, broken);
+            case Stage.Shut(String missing, boolean broken) -> new Nothing(missing, broken, Optional.empty());
+            case Stage.Conflicted conflicted ->
+                new Nothing(conflicted.problem(), true, Optional.of(conflicted.store()));
             case Stage.Reading(String missing, Replica tables) -> tables;
             case Stage.Open(Replica replica) -> replica;
             case Stage.Closing(Replica replica) -> replica;
@@ -189,8 +224,8 @@ final class SwitchableReplica implements Replica {
                 : status;
     }
 
-    /** Stands where no replica is yet. */
-    private record Nothing(String missing, boolean broken) implements Replica {
+    /** Stands in while no replica may serve. */
+    private record Nothing(String missing, boolean broken, Optional<StateStore> store) implements Replica {
         private Refusal refusal() {
             return broken ? Refusal.BROKEN : Refusal.NOT_READY;
         }
@@ -213,12 +248,23 @@ final class SwitchableReplica implements Replica {
 
         @Override
         public Optional<StateView> view() {
-            return Optional.empty();
+            return store.map(StateStore::view);
         }
 
         @Override
         public Status status() {
-            return new Status(false, false, false, false, 0, 0, 0, 0, List.of(), broken ? missing : "");
+            var position = store.map(StateStore::position).orElse(StateStore.Position.START);
+            return new Status(
+                    false,
+                    false,
+                    false,
+                    false,
+                    0,
+                    position.applied().value(),
+                    position.revision(),
+                    0,
+                    List.of(),
+                    broken ? missing : "");
         }
     }
 }

@@ -9,7 +9,9 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.SnapshotOffers;
 import dev.parley.http.node.config.ZooKeeperPeer;
+import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.proof.HistoryChain;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,16 +92,6 @@ final class BootstrapCheckTest {
     }
 
     @Test
-    void dataOfAnotherClusterIsNoticedBeforeZooKeeperMixesIt() throws IOException {
-        UUID log = new UUID(1, 2);
-        ZooKeeperPeer joined = peer(200, "{\"follows_log\":true,\"log\":\"" + log + "\"}");
-        var member = freshness(false, true, nobody(), peer(200, true, false), joined);
-        assertEquals(Optional.empty(), member.peerOfAnotherLog(log));
-        assertEquals(Optional.of(joined), member.peerOfAnotherLog(new UUID(3, 4)));
-        assertEquals(Optional.empty(), freshness(false, true, nobody()).peerOfAnotherLog(log));
-    }
-
-    @Test
     void aListOfOtherServersIsNoticedUnlessAPeerWithDataConfirmsIt() throws IOException {
         ZooKeeperPeer agrees = server(1, "{\"follows_log\":true,\"other_servers\":[2,3]}");
         ZooKeeperPeer differs = server(2, "{\"follows_log\":true,\"other_servers\":[1,4]}");
@@ -133,7 +125,7 @@ final class BootstrapCheckTest {
 
     private static BootstrapCheck freshness(boolean zookeeperEmpty, boolean followsLog, ZooKeeperPeer... others) {
         return new BootstrapCheck(
-                true, zookeeperEmpty, followsLog, List.of(), List.of(others), new PeerClient(SECRET, PeerHttp.PLAIN));
+                true, zookeeperEmpty, followsLog, List.of(others), new PeerClient(SECRET, PeerHttp.PLAIN));
     }
 
     private ZooKeeperPeer peer(int status, boolean followsLog, boolean zookeeperEmpty) throws IOException {
@@ -146,11 +138,20 @@ final class BootstrapCheckTest {
                 "c",
                 () -> "zk:1/parley",
                 () -> freshness(zookeeperEmpty, followsLog),
+                report -> new HistoryReport(
+                        new HistoryReport.Sender("c", "n1", "", ""),
+                        HistoryReport.Phase.STARTING,
+                        "",
+                        List.of(),
+                        HistoryReport.VoterList.NONE,
+                        0,
+                        HistoryChain.EMPTY),
                 SnapshotOffers::none);
         server.createContext("/", exchange -> {
             boolean known =
                     api.admits(Optional.ofNullable(exchange.getRequestHeaders().getFirst("Parley-Cluster-Secret")));
-            byte[] body = api.answer(exchange.getRequestURI().getPath()).getBytes(StandardCharsets.UTF_8);
+            byte[] body = api.answer(exchange.getRequestURI().getPath(), Optional.empty())
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(known ? status : 403, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();

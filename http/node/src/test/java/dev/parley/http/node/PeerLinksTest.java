@@ -87,6 +87,9 @@ class PeerLinksTest {
                     () -> {
                         throw new IllegalStateException("nobody asks");
                     },
+                    report -> {
+                        throw new IllegalStateException("nobody asks");
+                    },
                     SnapshotOffers::none);
             var parts = new LoopSupervisor(System::nanoTime);
             room = Chat.open(mesh, chat, System::nanoTime, System::currentTimeMillis);

@@ -11,6 +11,9 @@ public interface InternalAnswers extends Signer {
     /** The header that carries the cluster's secret. */
     String SECRET_HEADER = "Parley-Cluster-Secret";
 
+    /** The header in which a node describes its history when it probes another node. */
+    String HISTORY_HEADER = "Parley-History";
+
     /** The secret as that header has it: what is not plain ASCII cannot stand there as it is. */
     static String headerOf(String secret) {
         return secret.chars().allMatch(c -> c > ' ' && c < 0x7f) ? secret : URLEncoder.encode(secret, UTF_8);
@@ -25,8 +28,12 @@ public interface InternalAnswers extends Signer {
     /** Each takes GET. */
     List<String> paths();
 
-    /** JSON, for one of the paths. */
-    String answer(String path);
+    /**
+     * JSON, for one of the paths.
+     *
+     * @param history the request's {@link #HISTORY_HEADER}
+     */
+    String answer(String path, Optional<String> history);
 
     /** For a node that needs this one's tables. */
     default SnapshotOffers snapshots() {

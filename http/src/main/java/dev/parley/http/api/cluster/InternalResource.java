@@ -39,6 +39,10 @@ public final class InternalResource implements Resource {
 
     private Answer answer(ApiRequest request, String path) {
         requireSecret(request, answers);
-        return Answer.of(200).body(Answer.JSON, answers.answer(path).getBytes(StandardCharsets.UTF_8));
+        return Answer.of(200)
+                .body(
+                        Answer.JSON,
+                        answers.answer(path, request.header(InternalAnswers.HISTORY_HEADER))
+                                .getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -61,6 +61,10 @@ public final class Meters {
                 () -> bit(facts.zookeeper().state().equals("connected")));
         gauge("parley.peers.suspected", "peers that do not answer probes", () -> facts.suspected()
                 .size());
+        gauge(
+                "parley.history.conflicts",
+                "nodes that hold a different history than this node",
+                () -> facts.historyConflicts().size());
         gauge("parley.subsystems.missing", "parts of this node that do not work", () -> board.subsystems()
                 .missing()
                 .size());

@@ -35,6 +35,10 @@ public interface NodeFacts {
         return "";
     }
 
+    default List<HistoryConflict> historyConflicts() {
+        return List.of();
+    }
+
     /** Where damaged tables were renamed to, as far as this process knows. */
     default List<String> setAside() {
         return List.of();

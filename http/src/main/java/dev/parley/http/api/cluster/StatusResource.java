@@ -145,6 +145,12 @@ public final class StatusResource implements Resource {
             }
             json.end();
         });
+        List<HistoryConflict> conflicts = facts.historyConflicts();
+        if (!conflicts.isEmpty()) {
+            json.name("history_conflicts").array();
+            conflicts.forEach(conflict -> conflict.writeTo(json));
+            json.endArray();
+        }
         if (!facts.setAside().isEmpty()) {
             json.name("set_aside").array();
             facts.setAside().forEach(json::text);

@@ -10,9 +10,11 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.data.TreeStateMap;
 import dev.parley.store.data.Version;
 import dev.parley.store.log.FakeLog;
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.state.StateMachine;
 import dev.parley.store.state.StateMachine.Answer;
 import dev.parley.store.state.StateMachine.Applied;
+import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,7 @@ final class Judge {
     private final TreeStateMap reference = new TreeStateMap();
     private final Map<String, List<Fact>> facts = new HashMap<>();
     private final List<Long> revisionAt = new ArrayList<>(List.of(0L));
+    private HistoryChain history = HistoryChain.EMPTY;
 
     Judge(FakeLog log) {
         this.log = log;
@@ -44,7 +47,13 @@ final class Judge {
             if (!(EntryCodec.decode(content) instanceof EntryCodec.Decoded.Entry(LogEntry entry))) {
                 throw new AssertionError("entry " + index + " cannot be read");
             }
+            boolean chained = ClusterState.formatLevel(reference) >= HistoryChain.SINCE_LEVEL;
             Applied applied = StateMachine.apply(reference, index, content.size(), entry);
+            if (chained) {
+                boolean opensWriter = entry instanceof LogEntry.Open;
+                history = history.append(index, 0, content, opensWriter, ClusterState.revision(reference));
+                history.storeNewestEntry(reference);
+            }
             if (applied instanceof Applied.Batch(long writer, long number, List<Answer> answers, var revisions)
                     && entry instanceof LogEntry.Batch batch) {
                 for (int i = 0; i < answers.size(); i++) {

@@ -3,6 +3,7 @@ package dev.parley.http.cli.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.StreamSupport;
 
 /** Finds lasting faults of a node that its readiness does not explain. */
 public final class IncidentCheck {
@@ -27,9 +28,12 @@ public final class IncidentCheck {
                         "its log says why; restart the node if the part stays down"));
             }
         }
-        JsonNode events = integrity.path("events");
+        // A conflict between histories is reported by HistoryCheck for as long as it lasts.
+        List<JsonNode> events = StreamSupport.stream(integrity.path("events").spliterator(), false)
+                .filter(event -> !event.path("name").asText().equals("history_conflict"))
+                .toList();
         if (!events.isEmpty()) {
-            JsonNode last = events.get(events.size() - 1);
+            JsonNode last = events.getLast();
             findings.add(
                     Diagnosis.warning(
                             "at " + last.path("at").asText() + ", "

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** Opens this node's tables. What does not verify is set aside, if there is another node to get it from. */
 public final class LocalTables {
     private static final Logger LOG = LoggerFactory.getLogger(LocalTables.class);
-    private static final String ASIDE = ".damaged-";
+    private static final List<String> ASIDE = List.of(".damaged-", ".unverified-");
 
     private LocalTables() {}
 
@@ -86,7 +86,7 @@ public final class LocalTables {
     public static List<String> setAside(Path tables) {
         try (Stream<Path> beside = Files.list(tables.toAbsolutePath().getParent())) {
             return beside.map(path -> path.getFileName().toString())
-                    .filter(name -> name.startsWith(tables.getFileName() + ASIDE))
+                    .filter(name -> ASIDE.stream().anyMatch(kind -> name.startsWith(tables.getFileName() + kind)))
                     .sorted()
                     .toList();
         } catch (IOException failure) {

@@ -149,17 +149,27 @@ public final class NodeIdentity {
         }
     }
 
-    /** The logs that a recovery of this node has given up, newest first. */
+    /** The logs that recoveries of this cluster have given up, newest first. */
     public List<String> formerLogs() {
         return read("former-logs").map(logs -> List.of(logs.split(" "))).orElse(List.of());
     }
 
     void rememberFormerLog(String log) {
-        write(
-                "former-logs",
-                Stream.concat(Stream.of(log), formerLogs().stream())
-                        .limit(FORMER_LOGS_MAX)
-                        .collect(Collectors.joining(" ")));
+        rememberFormerLogs(Stream.concat(Stream.of(log), formerLogs().stream()).toList());
+    }
+
+    public void rememberFormerLogs(List<String> logs) {
+        write("former-logs", logs.stream().limit(FORMER_LOGS_MAX).collect(Collectors.joining(" ")));
+    }
+
+    /** The URL of the node whose history last made this node stop serving. */
+    public Optional<String> conflictingNode() {
+        return read("conflicting-node");
+    }
+
+    /** @param url empty once the conflict is resolved */
+    public void rememberConflictingNode(String url) {
+        write("conflicting-node", url);
     }
 
     /** Replaces the default that a node without data has assumed. */

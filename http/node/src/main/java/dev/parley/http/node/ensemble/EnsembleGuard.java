@@ -72,7 +72,12 @@ public final class EnsembleGuard {
 
     /** Whether the stored voters are those that ZooKeeper has agreed on, rather than a configured list. */
     public boolean hasMembership() {
-        return stored().flatMap(StoredEnsemble::membership).isPresent();
+        return agreement().isPresent();
+    }
+
+    /** The stored voters; empty while the configured list applies. */
+    public Optional<Agreement> agreement() {
+        return stored().flatMap(StoredEnsemble::membership);
     }
 
     /** For a node that continues with a new log, and so must not return to its former voters. */

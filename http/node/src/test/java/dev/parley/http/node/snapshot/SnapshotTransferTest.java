@@ -21,6 +21,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Version;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.replica.SnapshotSource.Wanted;
+import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Incoming;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
@@ -176,7 +177,7 @@ final class SnapshotTransferTest {
     }
 
     private void expectInstalled(Incoming incoming) {
-        target.install(incoming, false);
+        target.install(incoming, StateStore.Replaced.OUTDATED);
         assertEquals(ENTRIES, target.position().revision());
         try (StateView view = target.view();
                 StateView original = source.view()) {

@@ -1,0 +1,104 @@
+package dev.parley.http.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Describes conflicts between histories, with the commands that save one side's writes and keep the other side. */
+public final class HistoryCheck {
+
+    private HistoryCheck() {}
+
+    /** @param status the answer of {@code /v1/status} */
+    public static List<Diagnosis> of(JsonNode status) {
+        // Nodes that left this node's history at the same revision are described together.
+        Map<Long, List<JsonNode>> byFork = new TreeMap<>();
+        for (JsonNode conflict : status.path("history_conflicts")) {
+            byFork.computeIfAbsent(conflict.path("common_revision").asLong(), revision -> new ArrayList<>())
+                    .add(conflict);
+        }
+        List<Diagnosis> findings = new ArrayList<>();
+        byFork.forEach((common, conflicts) -> findings.add(describe(
+                common,
+                Side.of(List.of(conflicts.getFirst().path("local"))),
+                Side.of(conflicts.stream()
+                        .map(conflict -> conflict.path("remote"))
+                        .toList()))));
+        String problem = status.path("problem").asText();
+        if (problem.startsWith("history-conflict")) {
+            findings.addFirst(Diagnosis.error(
+                    status.path("node").asText() + " serves nothing: " + problem,
+                    findings.isEmpty()
+                            ? "no node with the other history answers now; if you have given that history up, restart this node,"
+                                    + " and otherwise start those nodes and run parley doctor again"
+                            : ""));
+        }
+        return findings;
+    }
+
+    /** The nodes that hold one history. The other fields describe the most advanced of those nodes. */
+    private record Side(String nodes, String node, String url, String directory, long revision, boolean active) {
+
+        static Side of(List<JsonNode> nodes) {
+            JsonNode best = Collections.max(
+                    nodes,
+                    Comparator.comparing((JsonNode node) -> node.path("active").asBoolean())
+                            .thenComparingLong(node -> node.path("revision").asLong()));
+            return new Side(
+                    nodes.stream().map(node -> node.path("node").asText()).collect(Collectors.joining(", ")),
+                    best.path("node").asText(),
+                    best.path("url").asText(),
+                    shellWord(best.path("directory").asText()),
+                    best.path("revision").asLong(),
+                    best.path("active").asBoolean());
+        }
+
+        String holdings(long common) {
+            return "the history of " + nodes + (active ? " (active)" : " (not serving)")
+                    + (revision > common
+                            ? " alone has its revisions " + (common + 1) + " to " + revision
+                            : " has no later revision");
+        }
+    }
+
+    private static Diagnosis describe(long common, Side local, Side remote) {
+        boolean remoteFirst = remote.active() && !local.active();
+        Side first = remoteFirst ? remote : local;
+        Side second = remoteFirst ? local : remote;
+        return Diagnosis.error(
+                "two histories conflict after revision " + common + ": " + first.holdings(common) + ", and "
+                        + second.holdings(common),
+                steps(common, first, second) + "\n" + steps(common, second, first));
+    }
+
+    private static String steps(long common, Side kept, Side dropped) {
+        String extract =
+                "  on " + dropped.node() + ": parley extract " + dropped.directory() + " --changed-after " + common;
+        List<String> lines = new ArrayList<>();
+        lines.add("to keep the history of " + kept.nodes() + ", stop "
+                + (kept.active() ? "every node with the other history" : "all nodes") + ", and run");
+        lines.add(extract + " > dropped-keys.jsonl");
+        lines.add(extract + " --config > dropped-config.json");
+        lines.add("  on " + dropped.node() + ": mv " + dropped.directory() + " " + dropped.directory() + ".dropped");
+        if (!kept.active()) {
+            lines.add("  on " + kept.node() + ": parley recover --new-log --data " + kept.directory());
+        }
+        lines.add("  then start "
+                + (kept.active() ? "the stopped nodes" : kept.node() + " without --join, and the other nodes")
+                + " with empty directories, and with --join " + kept.url()
+                + " unless they have a list of peers or an external ZooKeeper");
+        return String.join("\n", lines);
+    }
+
+    private static String shellWord(String path) {
+        if (path.isEmpty()) {
+            return "<data directory>";
+        }
+        return path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+    }
+}

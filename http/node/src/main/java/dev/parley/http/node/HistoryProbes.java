@@ -1,0 +1,127 @@
+package dev.parley.http.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.node.history.HistoryReport;
+import dev.parley.store.data.Limits;
+import dev.parley.store.proof.HistoryChain;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Exchanges {@link HistoryReport}s with other nodes, and remembers the recent ones. Thread-safe.
+ *
+ * <p>A probe carries the sender's report, so a node also hears from nodes that it does not know, as a founder does that was put back to a
+ * copy from before its cluster grew. Probes use a route that every release answers.
+ */
+final class HistoryProbes implements AutoCloseable {
+
+    /** Short, because a start waits this long for a node that hangs. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration REPORT_LIFETIME = Duration.ofSeconds(8);
+
+    private record Received(HistoryReport report, long atNanos) {}
+
+    private final ClusterAccess cluster;
+    private final PeerClient client;
+    private final LongSupplier nanos;
+    private final Map<String, Received> byUrl = new ConcurrentSkipListMap<>();
+
+    /** Created for the first probe, so that a single node does without it. */
+    private @Nullable HttpClient connections;
+
+    private boolean closed;
+
+    HistoryProbes(ClusterAccess cluster, LongSupplier nanos) {
+        this.cluster = cluster;
+        this.client = new PeerClient(cluster.secret(), cluster.peers(), TIMEOUT);
+        this.nanos = nanos;
+    }
+
+    /** Records the report in another node's probe. Another cluster may probe this address because one of its nodes once had it. */
+    void received(String text) {
+        HistoryReport.decode(text)
+                .filter(report -> report.sender().cluster().equals(cluster.id()))
+                .ifPresent(this::remember);
+    }
+
+    private void remember(HistoryReport report) {
+        if (byUrl.size() < Limits.MEMBERS_MAX
+                || byUrl.containsKey(report.sender().url())) {
+            byUrl.put(report.sender().url(), new Received(report, nanos.getAsLong()));
+        }
+    }
+
+    List<HistoryReport> recent() {
+        long oldest = nanos.getAsLong() - REPORT_LIFETIME.toNanos();
+        byUrl.values().removeIf(received -> received.atNanos() - oldest < 0);
+        return since(oldest);
+    }
+
+    List<HistoryReport> since(long startNanos) {
+        return byUrl.values().stream()
+                .filter(received -> received.atNanos() - startNanos >= 0)
+                .map(Received::report)
+                .toList();
+    }
+
+    /** Probes all URLs at once. The result completes when each probe has been answered or has failed. */
+    CompletableFuture<Void> send(HistoryReport own, Collection<String> urls) {
+        Map<String, String> headers = Map.of(InternalAnswers.HISTORY_HEADER, own.encode());
+        return CompletableFuture.allOf(urls.stream()
+                .map(url -> CompletableFuture.runAsync(
+                        () -> connections().ifPresent(http -> probe(http, url, headers)), Thread::startVirtualThread))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void probe(HttpClient http, String url, Map<String, String> headers) {
+        if (client.get(http, url, InternalApi.FRESHNESS, headers) instanceof PeerClient.Reply.Answer(var answer)) {
+            remember(HistoryReport.decode(answer.path("history").asText())
+                    .orElseGet(() -> ofEarlierRelease(http, url, answer)));
+        }
+    }
+
+    /** Earlier releases have no chain, and announce a recovery even if it never starts, so only a ready node is believed. */
+    private HistoryReport ofEarlierRelease(HttpClient http, String url, JsonNode answer) {
+        String log = answer.path("log").asText();
+        List<String> former = new ArrayList<>();
+        answer.path("former_logs").forEach(id -> former.add(id.asText()));
+        boolean recovered = !former.isEmpty()
+                && !former.contains(log)
+                && client.get(http, url, "/readyz", Map.of()) instanceof PeerClient.Reply.Answer;
+        return new HistoryReport(
+                new HistoryReport.Sender(answer.path("cluster").asText(), url, url, ""),
+                HistoryReport.Phase.JOINED,
+                log,
+                recovered ? former : List.of(),
+                HistoryReport.VoterList.NONE,
+                0,
+                HistoryChain.EMPTY);
+    }
+
+    private synchronized Optional<HttpClient> connections() {
+        if (connections == null && !closed) {
+            connections = cluster.peers().client(TIMEOUT);
+        }
+        return Optional.ofNullable(connections);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (connections != null) {
+            connections.shutdownNow();
+            connections = null;
+        }
+    }
+}
