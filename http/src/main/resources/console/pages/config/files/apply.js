@@ -5,7 +5,7 @@
 import { Decimal, sameJson } from '../../../lib/json.js';
 import { holdsSecret } from '../sealed.js';
 import { FileFault, unsupported } from './faults.js';
-import { bySetting, flatten, keyOf, nameOf, pathsAbove, settingOf } from './paths.js';
+import { areMapKeys, bySetting, flatten, keyOf, nameOf, pathsAbove, settingOf } from './paths.js';
 import { JSON_NUMBER, resolvePlain } from './scalars.js';
 
 const isEmptyObject = (value) => value instanceof Map && !value.size;
@@ -24,6 +24,11 @@ export function applyFile(entries, fileValues, untyped) {
   const wanted = inStoredSpelling(fileValues, stored, untyped);
   const settings = bySetting(wanted);
   const folders = new Set([...wanted.keys()].flatMap(pathsAbove));
+  for (const [setting, members] of bySetting(stored)) {
+    const paths = [...members.keys()];
+    const isPartial = settings.has(setting) && paths.some((path) => !wanted.has(path));
+    if (isPartial && areMapKeys([...paths, ...settings.get(setting).keys()])) throw unsupported(null, `a part of the numbered map ${setting}`);
+  }
   const kept = [];
   for (const [path, value] of stored) {
     const replacement = settings.get(settingOf(path));

@@ -10,6 +10,12 @@ export const nameOf = (path) => path.split('/').map(keyOf).reduce((name, key) =>
 /** What is always replaced as a whole: db/pool and db.pool are one setting, and so are hosts and every hosts[n]. */
 export const settingOf = (path) => nameOf(path).replace(/\[\d+\].*/s, '');
 
+/** Whether the paths of one setting are keys of a map, such as pages[404]. Only numbers that run from 0 without a gap can be a list. */
+export function areMapKeys(paths) {
+  const numbers = new Set(paths.map((path) => /\[(\d+)\]/.exec(nameOf(path))?.[1]));
+  return !numbers.has(undefined) && [...numbers].some((_, index) => !numbers.has(String(index)));
+}
+
 /** The paths above this one, shortest first. A node stores no entry below another. */
 export const pathsAbove = (path) => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 

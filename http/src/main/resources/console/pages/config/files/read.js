@@ -3,7 +3,7 @@ import { jsonFault } from '../../../lib/editor.js';
 import { Decimal, parseJson, toJson } from '../../../lib/json.js';
 import { BASE, isName, isProfile, layerOf, SHARED } from '../stored.js';
 import { DEPTH_MAX, FileFault, TOO_DEEP, unsupported } from './faults.js';
-import { bySetting, flatten, nameOf, pathsAbove, settingOf } from './paths.js';
+import { areMapKeys, bySetting, flatten, nameOf, pathsAbove, settingOf } from './paths.js';
 import { readProperties } from './properties.js';
 
 export const BYTES_MAX = 8 << 20;
@@ -39,11 +39,19 @@ export async function readFile(name, bytes, { to = null, profiles = [] }) {
   // Within a layer, a later document replaces the settings of an earlier one.
   const settings = new Map([[placement.own, new Map()]]);
   for (const document of documents) {
-    for (const prefix of placement.prefixesOf(document)) settings.set(prefix, new Map([...(settings.get(prefix) ?? []), ...bySetting(document.values)]));
+    for (const prefix of placement.prefixesOf(document)) settings.set(prefix, withDocument(settings.get(prefix) ?? new Map(), document));
   }
   const layers = new Map([...settings].map(([prefix, layer]) => [prefix, valuesOf(layer)]));
   if ([...layers.values()].every((values) => !values.size)) throw new FileFault(null, 'The file has no entries');
   return { layers, warnings, untyped: format === 'properties' };
+}
+
+function withDocument(layer, { line, values }) {
+  for (const [setting, members] of bySetting(values)) {
+    if (layer.has(setting) && areMapKeys([...layer.get(setting).keys(), ...members.keys()])) throw unsupported(line, `the numbered map ${setting} from several documents`);
+    layer.set(setting, members);
+  }
+  return layer;
 }
 
 /** UTF-8 or UTF-16, with or without a byte order mark. Properties that are neither are Latin-1, as in Java. */

@@ -229,6 +229,7 @@ final class ConsoleUploadBrowserTest {
         List<ConfigFile> rare = List.of(
                 file("orders.toml", "a = 1"),
                 file("orders.env", "A=1"),
+                file("orders.properties", "a[7]=x\n#---\na[8]=y"),
                 file("orders.schema.json", "{\"type\": \"object\"}"),
                 file("orders.yml", "spring.config.import: optional:more.yml"),
                 file("orders.yml", "spring.config.activate.on-profile: eu\na: 1\n---\na: 2"),

@@ -23,7 +23,7 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
     static List<FileDocument> allOf(ConfigFile file, Diagnostics diagnostics) {
         List<FileDocument> documents = new ArrayList<>();
         Flattener flattener = new Flattener(file, diagnostics);
-        for (ObjectNode parsed : file.format().parse(file.content(), diagnostics)) {
+        for (ObjectNode parsed : file.format().parse(file.content(), file.expandsVariables(), diagnostics)) {
             List<FileValue> values = new ArrayList<>();
             flattener.addMembers("", parsed, values);
             documents.add(new FileDocument(file, values));

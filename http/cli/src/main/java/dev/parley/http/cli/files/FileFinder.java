@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class FileFinder {
 
     private final FileLoader loader;
     private final List<String> profiles;
+    private final List<PathMatcher> excludes;
     private final Consumer<String> warnings;
 
     /** By absolute path, so that a file counts once when two arguments cover it. */
@@ -38,9 +40,10 @@ final class FileFinder {
 
     private final Map<Path, String> skipped = new LinkedHashMap<>();
 
-    FileFinder(FileLoader loader, List<String> profiles, Consumer<String> warnings) {
+    FileFinder(FileLoader loader, List<String> profiles, List<PathMatcher> excludes, Consumer<String> warnings) {
         this.loader = loader;
         this.profiles = profiles;
+        this.excludes = excludes;
         this.warnings = warnings;
     }
 
@@ -92,6 +95,10 @@ final class FileFinder {
         int searched = 0;
         for (Path entry : list(directory)) {
             String name = parent + name(entry);
+            if (excludes.stream().anyMatch(glob -> glob.matches(Path.of(name)) || glob.matches(entry.getFileName()))) {
+                skip(Files.isDirectory(entry) ? name + "/" : name, entry);
+                continue;
+            }
             if (!Files.isDirectory(entry)) {
                 addFound(name, entry, scope);
                 continue;
@@ -157,7 +164,7 @@ final class FileFinder {
     private void add(String name, Path file, String stem, FileFormat format, FileScope scope) throws IOException {
         Path absolute = file.toAbsolutePath().normalize();
         if (!files.containsKey(absolute)) {
-            files.put(absolute, new ConfigFile(name, file, stem, format, scope, loader.read(name, file)));
+            files.put(absolute, new ConfigFile(name, file, stem, format, scope, loader.read(name, file), false));
         }
     }
 

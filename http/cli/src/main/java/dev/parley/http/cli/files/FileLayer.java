@@ -1,8 +1,11 @@
 package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.cli.files.format.FileFormat;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,14 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** What the files define below one prefix. A later document replaces the settings of an earlier one. */
 public final class FileLayer {
     private final String prefix;
     private final Set<String> files = new LinkedHashSet<>();
 
-    /** For each {@linkplain EntryPaths#setting setting}, its values by path. */
-    private final Map<String, Map<String, FileValue>> settings = new HashMap<>();
+    /** For each {@linkplain EntryPaths#setting setting}, its values by path. The settings of later documents come later. */
+    private final Map<String, Map<String, FileValue>> settings = new LinkedHashMap<>();
 
     FileLayer(String prefix) {
         this.prefix = prefix;
@@ -60,7 +64,51 @@ public final class FileLayer {
             added.computeIfAbsent(EntryPaths.setting(value.path()), absent -> new LinkedHashMap<>())
                     .put(value.path(), value);
         }
-        settings.putAll(added);
+        added.forEach((setting, values) -> {
+            Map<String, FileValue> former = settings.remove(setting);
+            settings.put(setting, former == null ? values : combined(former, values));
+        });
+    }
+
+    /** A list is replaced whole, but {@code pages[404]} and {@code pages[503]} are keys of a map, which merges key by key. */
+    private static Map<String, FileValue> combined(Map<String, FileValue> former, Map<String, FileValue> later) {
+        Map<String, FileValue> byName = new LinkedHashMap<>();
+        for (FileValue value : Iterables.concat(former.values(), later.values())) {
+            if (!EntryPaths.isListElement(value.path())) {
+                return later;
+            }
+            byName.put(PropertyNames.of(value.path()), value);
+        }
+        return PropertyNames.areMapKeys(byName.keySet())
+                ? new LinkedHashMap<>(Maps.uniqueIndex(byName.values(), FileValue::path))
+                : later;
+    }
+
+    /**
+     * Lets {@code maxSize} in a properties file, or {@code MAX_SIZE} in an env file, override {@code max-size} of a weaker file. A node cannot
+     * rank the entries of one layer, so both spellings get the stronger value.
+     */
+    void overrideOtherSpellings(Consumer<String> warnings) {
+        overrideOtherSpellings(FileFormat.PROPERTIES, PropertyNames::relaxed, warnings);
+        overrideOtherSpellings(FileFormat.ENV, LineForms::variableName, warnings);
+    }
+
+    private void overrideOtherSpellings(FileFormat format, UnaryOperator<String> naming, Consumer<String> warnings) {
+        if (files.size() < 2) {
+            return;
+        }
+        Map<String, FileValue> strongest = new HashMap<>();
+        for (Map<String, FileValue> setting : List.copyOf(settings.values()).reversed()) {
+            setting.replaceAll((path, value) -> {
+                FileValue winner = strongest.computeIfAbsent(naming.apply(PropertyNames.of(path)), absent -> value);
+                if (winner.file().format() != format || winner.file().equals(value.file())) {
+                    return value;
+                }
+                warnings.accept(winner.file().name() + ": " + winner.path() + " also overrides " + path + " of "
+                        + value.file().name());
+                return StoredTypes.like(value.value(), winner.at(path));
+            });
+        }
     }
 
     /**

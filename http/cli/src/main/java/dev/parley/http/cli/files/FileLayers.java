@@ -56,6 +56,7 @@ public final class FileLayers {
                         warnings,
                         profile -> layers.computeIfAbsent(LayerNames.prefix(application, profile), FileLayer::new)));
         layers.values().forEach(layer -> layer.dropDuplicateNames(warnings));
+        layers.values().forEach(layer -> layer.overrideOtherSpellings(warnings));
         layers.values().forEach(layer -> warnOfSharedName(layer, warnings));
         return List.copyOf(layers.values());
     }
@@ -117,7 +118,7 @@ public final class FileLayers {
                         other.path() + " and " + each.file().path() + " would both fill " + prefix
                                 + ", and no rule says which one wins; "
                                 + (other.directory().equals(each.file().directory())
-                                        ? "merge them, or name only one"
+                                        ? "merge them, or skip one with --exclude"
                                         : "if their folders stand for profiles or applications, name the directory above with --folders profile or --folders app"));
             }
         }

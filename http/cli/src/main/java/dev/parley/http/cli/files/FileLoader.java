@@ -59,7 +59,14 @@ final class FileLoader implements SpringDocuments.Imports {
                     .resolveSibling(location)
                     .normalize()
                     .toString();
-            return Optional.of(new ConfigFile(name, file, importer.stem(), format, importer.scope(), read(name, file)));
+            return Optional.of(new ConfigFile(
+                    name,
+                    file,
+                    importer.stem(),
+                    format,
+                    importer.scope(),
+                    read(name, file),
+                    importer.expandsVariables()));
         } catch (InvalidPathException noFileName) {
             return Optional.empty();
         } catch (IOException unreadable) {

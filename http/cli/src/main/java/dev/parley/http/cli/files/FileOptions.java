@@ -8,8 +8,10 @@ import dev.parley.http.cli.files.format.FileFormat;
 import dev.parley.http.node.config.ConfigException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +77,19 @@ final class FileOptions {
             description = "Leaves out the documents whose condition no layer can express, such as !prod.")
     boolean skipDocuments;
 
+    @Option(
+            names = "--exclude",
+            converter = OneLine.class,
+            paramLabel = "<glob>",
+            description =
+                    "Skips the files and folders of a directory whose name or relative path matches. May be repeated.")
+    List<String> excludes = new ArrayList<>();
+
+    @Option(
+            names = "--expand",
+            description = "Replaces references in an env file with the values that earlier lines of that file set.")
+    boolean expand;
+
     @Parameters(
             arity = "1..*",
             paramLabel = "<file>",
@@ -88,7 +103,8 @@ final class FileOptions {
     FileSet read(InputStream standardInput, Consumer<String> warnings) {
         check();
         FileLoader loader = new FileLoader(arguments, standardInput);
-        FileFinder finder = new FileFinder(loader, profiles, warnings);
+        FileFinder finder = new FileFinder(
+                loader, profiles, excludes.stream().map(this::glob).toList(), warnings);
         try {
             for (Path argument : arguments) {
                 find(argument, finder);
@@ -96,14 +112,15 @@ final class FileOptions {
         } catch (IOException unreadable) {
             throw new ConfigException(FileFailure.sentence(unreadable));
         }
+        List<ConfigFile> files = finder.files().stream()
+                .map(file -> expand ? file.expanded() : file)
+                .toList();
         SpringDocuments documents = new SpringDocuments(profiles, skipDocuments, loader, warnings);
-        if (to.isEmpty() || finder.files().isEmpty()) {
-            return FileSet.of(finder.files(), finder.skipped(), documents, warnings);
+        if (to.isEmpty() || files.isEmpty()) {
+            return FileSet.of(files, finder.skipped(), documents, warnings);
         }
         return new FileSet(
-                List.of(FileLayers.below(prefix(), finder.files().getFirst(), documents, warnings)),
-                Map.of(),
-                List.of());
+                List.of(FileLayers.below(prefix(), files.getFirst(), documents, warnings)), Map.of(), List.of());
     }
 
     private void find(Path argument, FileFinder finder) throws IOException {
@@ -154,6 +171,14 @@ final class FileOptions {
         };
     }
 
+    private PathMatcher glob(String pattern) {
+        try {
+            return FileSystems.getDefault().getPathMatcher("glob:" + pattern.replaceFirst("/$", ""));
+        } catch (IllegalArgumentException malformed) {
+            throw usage("--exclude must be a glob such as '*.json', was '" + pattern + "'");
+        }
+    }
+
     /** sops calls the env format dotenv. */
     private FileFormat formatNamed(String name) {
         return FileFormat.ofExtension(name.equals("dotenv") ? ".env" : "." + name)
@@ -172,8 +197,8 @@ final class FileOptions {
         if (levels().contains(Level.APPLICATION) && application.isPresent()) {
             throw usage("--app and --folders " + folders.orElseThrow() + " exclude each other");
         }
-        if (folders.isPresent() && !namesOnlyDirectories()) {
-            throw usage("with --folders, every argument must be a directory");
+        if ((folders.isPresent() || !excludes.isEmpty()) && !namesOnlyDirectories()) {
+            throw usage("with --folders or --exclude, every argument must be a directory");
         }
         if (format.isPresent() && arguments.stream().anyMatch(Files::isDirectory)) {
             throw usage("--format takes files or pipes, not a directory");

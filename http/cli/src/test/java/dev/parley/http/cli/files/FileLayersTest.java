@@ -131,6 +131,24 @@ final class FileLayersTest {
     }
 
     @Test
+    void aMapWithNumbersAsKeysMergesKeyByKey() {
+        assertEquals(
+                "a/_base/{codes/[7]=1, codes[8]=\"2\"}",
+                layers(file("a.yml", "codes: {'[7]': 1, '[8]': 1}"), file("a.properties", "codes[8]=2")));
+    }
+
+    @Test
+    void aStrongerFileOverridesOtherSpellings() {
+        assertEquals(
+                "a/_base/{DB_POOL=\"3\", db/pool=3, max-size=2, maxSize=\"2\"}",
+                layers(
+                        file("a.yml", "max-size: 1\ndb: {pool: 1}"),
+                        file("a.properties", "maxSize=2"),
+                        file("a.env", "DB_POOL=3")));
+        assertEquals("a.properties: maxSize also overrides max-size of a.yml", warnings.getFirst());
+    }
+
+    @Test
     void aValueAndABranchOfOneNameBothSurvive() {
         assertEquals(
                 "a/_base/{log=\"x\", log.level=\"y\", log.level.root=1}",

@@ -81,6 +81,7 @@ final class FileOptionsTest {
         eu/a/.env eu/b.yml eu/a/x/a.yml          | ./ --folders profile/app             | a/eu/ b/eu/            | eu/a/x/
         .env .env.eu .env.eu.local package.json  | ./ --app a --profiles eu             | a/_base/ a/eu/         | .env.eu.local package.json
         .env.production                          | ./.env.production --to a/prod        | a/prod/                | ''
+        a/a.json a/config.yml b/b.yml            | ./ --folders app --exclude *.json --exclude b/ | a/_base/ | a/a.json b/
         a.conf                                   | ./a.conf --format toml --to a/prod   | a/prod/                | ''
         a.schema.json                            | ./a.schema.json --to texts           | texts/                 | ''
         """)
@@ -136,6 +137,17 @@ final class FileOptionsTest {
     void aPipeIsReadInTheNamedFormat() {
         assertEquals("a/eu/{K=\"piped\"}", entries("- --format dotenv --to a/eu"));
         assertEquals("a/_base/{K=\"piped\"}", entries("- --format properties --app a"));
+    }
+
+    @Test
+    void referencesAreExpandedFromTheFileAlone() throws IOException {
+        write("a.env", "A=1\nB=${A}/${PATH:-none}\nC=\"${B} \\${A}\"\nD='${A}'");
+        assertEquals("a/_base/{A=\"1\", B=\"1/none\", C=\"1/none ${A}\", D=\"${A}\"}", entries("./ --expand"));
+
+        write("a.env", "A=${PATH}");
+        assertRefused("./ --expand", "a.env, line 1: a reference must be");
+        write("a.env", "A=x\n" + "A=${A}${A}\n".repeat(40));
+        assertRefused("./ --expand", "the file is larger than 8 MiB");
     }
 
     @Test

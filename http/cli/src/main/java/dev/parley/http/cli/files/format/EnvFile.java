@@ -2,11 +2,12 @@ package dev.parley.http.cli.files.format;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads dotenv files without expanding variables. The format has no specification; this parser accepts what the dotenv libraries of Node.js
+ * Reads dotenv files. The format has no specification; this parser accepts what the dotenv libraries of Node.js
  * and Python have in common, and the adjacent quoted pieces of a shell, such as {@code 'it'\''s'}, which Parley's own export writes.
  */
 final class EnvFile {
@@ -17,24 +18,26 @@ final class EnvFile {
     private static final Pattern REST_OF_LINE = Pattern.compile("[^\n]*+");
     private static final Pattern TRAILING_COMMENT = Pattern.compile("\\h#");
     private static final Pattern ESCAPED_APOSTROPHE = Pattern.compile("\\\\'");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w++)(?::-([^${}\"\\\\\n]*+))?}");
 
-    /** A reference that a shell, Compose and python-dotenv would expand. */
-    private static final Pattern REFERENCE = Pattern.compile("(?s)\\h*+(?!').*?(?<!\\\\)\\$\\{");
-
+    private final ObjectNode variables = JsonNodeFactory.instance.objectNode();
+    private final boolean expands;
     private final String text;
     private final Diagnostics diagnostics;
     private final Matcher matcher;
+    private long expandedChars;
     private int position;
     private int line = 1;
 
-    private EnvFile(String text, Diagnostics diagnostics) {
+    private EnvFile(String text, boolean expands, Diagnostics diagnostics) {
         this.text = text;
+        this.expands = expands;
         this.diagnostics = diagnostics;
         this.matcher = ASSIGNMENT.matcher(text);
     }
 
-    static ObjectNode parse(String text, Diagnostics diagnostics) {
-        return new EnvFile(withLineFeeds(text), diagnostics).variables();
+    static ObjectNode parse(String text, boolean expands, Diagnostics diagnostics) {
+        return new EnvFile(withLineFeeds(text), expands, diagnostics).variables();
     }
 
     /**
@@ -48,7 +51,6 @@ final class EnvFile {
     }
 
     private ObjectNode variables() {
-        ObjectNode variables = JsonNodeFactory.instance.objectNode();
         while (position < text.length()) {
             if (consume(LINE_END)) {
                 continue;
@@ -60,24 +62,51 @@ final class EnvFile {
             if (variables.has(name)) {
                 diagnostics.warn(line, name + " is set again; the last value wins");
             }
-            int start = position;
-            int firstLine = line;
-            String value = consume(OPENING_QUOTE) ? quoted() : unquoted();
-            if (value.contains("${")
-                    && REFERENCE.matcher(text).region(start, position).lookingAt()) {
-                diagnostics.warn(
-                        firstLine,
-                        "${…} in " + name
-                                + " is not expanded; write out the value, or put it in single quotes if it is meant as text");
-            }
-            variables.put(name, value);
+            variables.put(name, consume(OPENING_QUOTE) ? quoted() : unquoted());
         }
         return variables;
     }
 
     private String unquoted() {
         consume(REST_OF_LINE);
-        return TRAILING_COMMENT.split(matcher.group(), 2)[0].strip();
+        String typed = TRAILING_COMMENT.split(matcher.group(), 2)[0].strip();
+        StringBuilder value = new StringBuilder();
+        int next = 0;
+        while (next < typed.length()) {
+            next = appendExpanded(typed, next, value);
+        }
+        return value.toString();
+    }
+
+    /**
+     * Appends one character, or the value of the reference that starts there. The environment of the command is never consulted, so a plan
+     * is the same on every machine.
+     *
+     * @return the index after what was read
+     */
+    private int appendExpanded(String source, int index, StringBuilder value) {
+        boolean isReference = source.startsWith("${", index);
+        if (isReference && !expands) {
+            diagnostics.warn(line, "${…} is not expanded; add --expand, or use single quotes if it is meant as text");
+        }
+        if (!isReference || !expands) {
+            value.append(source.charAt(index));
+            return index + 1;
+        }
+        Matcher reference = REFERENCE.matcher(source).region(index, source.length());
+        if (!reference.lookingAt() || !variables.has(reference.group(1)) && reference.group(2) == null) {
+            throw diagnostics.error(
+                    line, "a reference must be ${NAME:-default}, or ${NAME} with a name that an earlier line sets");
+        }
+        String found = variables.path(reference.group(1)).asText();
+        expandedChars += found.length();
+        if (expandedChars > FileFormat.BYTES_MAX) {
+            throw diagnostics.error(
+                    line,
+                    "with its references expanded, the file is larger than " + (FileFormat.BYTES_MAX >> 20) + " MiB");
+        }
+        value.append(found.isEmpty() ? Objects.requireNonNullElse(reference.group(2), "") : found);
+        return reference.end();
     }
 
     private String quoted() {
@@ -104,7 +133,9 @@ final class EnvFile {
             }
             int escape =
                     quote == '"' && unit == '\\' && i + 1 < text.length() ? "nr\"\\$`".indexOf(text.charAt(i + 1)) : -1;
-            if (escape < 0) {
+            if (quote == '"' && unit == '$') {
+                i = appendExpanded(text, i, value) - 1;
+            } else if (escape < 0) {
                 value.append(unit);
             } else {
                 value.append("\n\r\"\\$`".charAt(escape));

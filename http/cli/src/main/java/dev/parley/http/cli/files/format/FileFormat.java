@@ -88,6 +88,11 @@ public enum FileFormat {
      * @throws ConfigException when the content is malformed or exceeds a limit
      */
     public List<ObjectNode> parse(byte[] content, Diagnostics diagnostics) {
+        return parse(content, false, diagnostics);
+    }
+
+    /** @param expandsVariables whether the references in an env file are replaced */
+    public List<ObjectNode> parse(byte[] content, boolean expandsVariables, Diagnostics diagnostics) {
         if (content.length > BYTES_MAX) {
             throw diagnostics.error("the file is larger than " + (BYTES_MAX >> 20) + " MiB");
         }
@@ -100,7 +105,7 @@ public enum FileFormat {
             case JSON, JSONC -> JsonFile.parse(text, diagnostics);
             case YAML, YML -> YamlFile.parse(text, diagnostics);
             case PROPERTIES -> PropertiesFile.parse(text, diagnostics);
-            case ENV -> List.of(EnvFile.parse(text, diagnostics));
+            case ENV -> List.of(EnvFile.parse(text, expandsVariables, diagnostics));
         };
     }
 

@@ -125,7 +125,7 @@ final class FileFormatTest {
                     G=#fff"""));
         parse(".env", "A='${B}'\nC=\"\\${B}\"\nD=1 # ${B}");
         assertEquals(1, warnings.size(), warnings::toString);
-        assertTrue(warnings.getFirst().startsWith(".env, line 2: ${…} in A is not expanded"), warnings::toString);
+        assertTrue(warnings.getFirst().startsWith(".env, line 2: ${…} is not expanded"), warnings::toString);
     }
 
     @Test
