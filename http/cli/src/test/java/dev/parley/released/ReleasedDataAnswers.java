@@ -43,6 +43,18 @@ final class ReleasedDataAnswers {
                 .toList());
     }
 
+    /** The releases continued 2^32 revisions after the backup. Today's restore chooses that revision by the clock. */
+    ReleasedDataAnswers withJump(long from, long to) {
+        List<JsonNode> adjusted =
+                exchanges.stream().<JsonNode>map(JsonNode::deepCopy).toList();
+        for (JsonNode exchange : adjusted) {
+            if (exchange.at("/answer/revision").asLong() == from + (1L << 32)) {
+                ((ObjectNode) exchange.get("answer")).put("revision", to);
+            }
+        }
+        return new ReleasedDataAnswers(adjusted);
+    }
+
     /** The newest revision that the release had written. */
     long revision() {
         return exchanges.stream()

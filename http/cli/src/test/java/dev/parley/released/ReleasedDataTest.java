@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.TestPorts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,16 +51,22 @@ final class ReleasedDataTest {
     /** What a restore drops by design is not among the answers, which the release gave after a restore, too. */
     @ParameterizedTest
     @MethodSource("dev.parley.released.ReleasedDataFixture#all")
-    void theBackupIsRestoredWholeIntoANewCluster(ReleasedDataFixture release) {
+    void theBackupIsRestoredWholeIntoANewCluster(ReleasedDataFixture release) throws IOException {
         Path backup = directory.resolve("backup");
         Path data = directory.resolve("data");
         release.unpackBackup(backup);
-        try (ReleasedDataNode restore = parley("restore", backup.toString(), "--data", data.toString())) {
+        try (ReleasedDataNode restore = parley("restore", backup.toString(), "--data", data.toString(), "--json")) {
             restore.succeed();
         }
+        JsonNode result = ReleasedDataClient.JSON.readTree(
+                Files.readAllLines(directory.resolve("printed")).getLast());
+        ReleasedDataAnswers answers = release.restoredAnswers()
+                .withJump(
+                        result.path("restored_revision").asLong(),
+                        result.path("revision").asLong());
         try (ReleasedDataNode process = dev(release, data)) {
             ReleasedDataClient node = process.ready();
-            isAllThere(release.restoredAnswers(), node);
+            isAllThere(answers, node);
             if (release.hasUsersAndRollouts()) {
                 ReleasedDataPermissions.assertEnforceable(node);
             }

@@ -3,15 +3,20 @@ package dev.parley.store.backup;
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.replica.Applier;
 import dev.parley.store.state.StateMachine.Applied;
+import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableConfig;
 import dev.parley.store.table.TableStore;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
-/** Applies log entries to tables that no node has open, with the code that the nodes use. */
+/** Works on tables that no node has open. Log entries are applied with the code that the nodes use. */
 public final class OfflineTables {
 
     private static final long FLUSH_POLL_NANOS = 2_000_000;
@@ -25,6 +30,37 @@ public final class OfflineTables {
                 TableConfig.DEFAULT,
                 task -> Thread.ofPlatform().daemon().name("replay-tables").start(task),
                 () -> new UUID(0, 0));
+    }
+
+    public static <T> T read(Path tables, Function<StateView, T> reader) {
+        try (TableStore store = open(tables);
+                StateView view = store.view()) {
+            return reader.apply(view);
+        }
+    }
+
+    /**
+     * Writes the tables of an archive into an empty directory.
+     *
+     * @throws StoreFailure if the archive is damaged or the disk fails
+     */
+    public static void extract(ArchiveFile archive, Path tables) {
+        if (Archive.extract(archive, tables) instanceof Archive.Verdict.Damaged damaged) {
+            throw new StoreFailure(archive + " is damaged, " + damaged);
+        }
+    }
+
+    /** Deletes a directory of tables, if it exists. */
+    public static void delete(Path tables) throws IOException {
+        if (!Files.isDirectory(tables)) {
+            return;
+        }
+        try (Stream<Path> files = Files.list(tables)) {
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(tables);
     }
 
     /** @throws StoreFailure if the entry cannot be applied */

@@ -1,98 +1,82 @@
 package dev.parley.store.backup;
 
-import dev.parley.store.backup.Archive.Contents;
-import dev.parley.store.backup.Archive.Verdict;
+import dev.parley.store.data.Limits;
+import dev.parley.store.data.MapView;
 import dev.parley.store.state.RestoreCleanup;
-import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableMigration;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.Hooks;
+import dev.parley.store.view.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
- * The way back: an archive becomes the tables of the first node of a new cluster, see {@link RestoreCleanup}. They begin the
- * log they are bound to, which nobody has founded yet.
+ * Turns an archive into the tables of the first node of a new cluster, see {@link RestoreCleanup}. The tables are bound to a log that nobody
+ * has founded yet.
+ *
+ * @param store the id of the new tables
+ * @param log the id of the new log
+ * @param isCopy whether the new cluster must call no hook and start no process
  */
-public final class Restore {
-    private Restore() {}
-
-    /** How it went. */
-    public sealed interface Result {
-        /**
-         * @param position of the new state; its log begins behind it
-         * @param hasTokens whether the state contains access tokens, which are valid only under the id of the cluster that issued them
-         */
-        record Restored(Contents contents, Position position, boolean hasTokens) implements Result {}
-
-        /** Nothing was written. */
-        record Refused(Verdict.Damaged damage) implements Result {}
-    }
+public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy) {
 
     /**
-     * Verifies the archive and only then writes. The directory appears as the very last thing, complete and durable.
+     * What the operator needs to know about the state in the backup.
      *
-     * @param tables must not exist, but the directory it is to be in must
-     * @param store names the new tables
-     * @param log the new log
-     * @throws StoreFailure when the disk fails; {@code tables} is not there then
+     * @param hasTokens whether the state contains access tokens, which are valid only under the id of the cluster that issued them
+     * @param hooks the ids of the hooks
+     * @param processes the names of the processes that were not stopped
      */
-    public static Result into(ArchiveFile archive, Path tables, UUID store, UUID log) {
-        return into(archive, tables, store, log, extracted -> {});
-    }
+    public record Summary(RevisionFloor.Jump jump, boolean hasTokens, List<String> hooks, List<String> processes) {}
 
-    /** As the other, but {@code replay} may bring the extracted tables forward before they begin the new cluster. */
-    public static Result into(ArchiveFile archive, Path tables, UUID store, UUID log, Consumer<Path> replay) {
-        return switch (Archive.verify(archive)) {
-            case Verdict.Damaged damaged -> new Result.Refused(damaged);
-            case Verdict.Sound(Contents contents) -> write(archive, contents, tables, store, log, replay);
-        };
-    }
-
-    private static Result write(
-            ArchiveFile archive, Contents contents, Path tables, UUID store, UUID log, Consumer<Path> replay) {
+    /**
+     * The directory {@code tables} appears last, complete and durable.
+     *
+     * @param tables must not exist, but its parent must
+     * @param replay may bring the extracted tables forward before they begin the new cluster
+     * @throws StoreFailure if the archive is damaged or the disk fails
+     */
+    public Summary write(ArchiveFile archive, Path tables, Consumer<Path> replay) {
         Path aside = tables.resolveSibling(tables.getFileName() + ".restoring");
         try {
+            OfflineTables.delete(aside);
             Files.createDirectory(aside);
             try {
-                if (Archive.extract(archive, aside) instanceof Verdict.Damaged damaged) {
-                    throw new StoreFailure(archive + " changed while it was read: " + damaged);
-                }
+                OfflineTables.extract(archive, aside);
                 replay.accept(aside);
-                var hasTokens = new AtomicBoolean();
-                Position position = TableMigration.toCluster(aside, store, log, state -> {
-                    hasTokens.set(!Access.all(state, Access.Family.TOKEN, ClusterState.revision(state))
-                            .isEmpty());
-                    return RestoreCleanup.begin(state);
+                Summary summary = OfflineTables.read(aside, this::summary);
+                TableMigration.toCluster(aside, store, log, state -> {
+                    RestoreCleanup.begin(state, summary.jump().to(), isCopy);
+                    return summary.jump().to();
                 });
                 Files.move(aside, tables, StandardCopyOption.ATOMIC_MOVE);
-                Archive.sync(tables.toAbsolutePath().getParent());
-                return new Result.Restored(contents, position, hasTokens.get());
-            } catch (IOException | RuntimeException failure) {
-                delete(aside);
-                throw failure;
+                DurableDirectories.forceNameOf(tables);
+                return summary;
+            } finally {
+                OfflineTables.delete(aside);
             }
         } catch (IOException failure) {
             throw new StoreFailure("cannot write " + tables, failure);
         }
     }
 
-    private static void delete(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
-        }
-        Files.delete(directory);
+    private Summary summary(MapView state) {
+        long revision = ClusterState.revision(state);
+        return new Summary(
+                floor.jumpFrom(state),
+                !Access.all(state, Access.Family.TOKEN, revision).isEmpty(),
+                Hooks.all(state, revision).stream().map(Hooks.Hook::id).toList(),
+                Processes.list(state, "", Limits.PROCESSES_MAX).stream()
+                        .filter(Processes.Process::run)
+                        .map(Processes.Process::name)
+                        .toList());
     }
 }

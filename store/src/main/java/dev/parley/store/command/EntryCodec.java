@@ -9,6 +9,7 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
@@ -203,6 +204,14 @@ public final class EntryCodec {
         } catch (Malformed | IllegalArgumentException broken) {
             return new Decoded.Damaged(String.valueOf(broken.getMessage()));
         }
+    }
+
+    /** The time that a batch's writer has put into it, read without decoding the commands. Empty for any other entry. */
+    public static OptionalLong batchMillis(Bytes encoded) {
+        int offset = 2 + 2 * Long.BYTES; // after the level, the kind, the writer and the batch's number
+        return encoded.size() >= offset + Long.BYTES && encoded.unsafeArray()[1] == BATCH
+                ? OptionalLong.of(new BinaryReader(encoded, offset, encoded.size()).i64())
+                : OptionalLong.empty();
     }
 
     private static Decoded decodeBody(Bytes encoded, int end) {

@@ -17,7 +17,8 @@ public record LogPage(UUID log, long after, long completeUntilMillis, List<Appli
 
     /**
      * @param revision of the state after the entry
-     * @param atMillis agreed time of the state after the entry
+     * @param atMillis agreed time of the state after the entry; a continuous backup stores the writer's time instead, or the time at
+     *     which it received the entry if that is earlier
      */
     public record AppliedEntry(long revision, long atMillis, Bytes content) {}
 

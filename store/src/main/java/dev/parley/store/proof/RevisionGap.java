@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Revisions that were never made: a restore goes on far above the revision of its backup, so that no revision it makes
- * was known to a client of the cluster that is gone. Otherwise revisions are dense.
+ * Revisions that a restore or a recovery has skipped, because clients may know them from the lost history. Otherwise revisions are dense.
  *
- * @param before the last revision that came from the backup
- * @param next the one that exists after it: the restore's own
+ * @param before the last revision that was kept
+ * @param next the revision that the restore or recovery itself made
  */
 public record RevisionGap(long before, long next) {
-    /** How far a restore raises the revision. */
+    /** How far the revision jumps when the clock cannot be trusted. */
     public static final long SIZE = 1L << 32;
 
     /** The gap that {@code revision} falls into; empty for one that exists or may come to exist. */

@@ -1,17 +1,15 @@
 package dev.parley.store.state;
 
-import dev.parley.store.config.ConfigArchive;
-import dev.parley.store.config.ConfigHistoryItem;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.RevisionRecord;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
-import dev.parley.store.proof.HashingStateMap;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leases;
@@ -31,7 +29,7 @@ import java.util.List;
  *   <li>what is left of each lease: everyone gets the whole ttl, because nobody knows how long the backup lay.
  * </ul>
  *
- * <p>The revision goes up by {@link RevisionGap#SIZE}, and that revision is this step's own.
+ * <p>These changes make one revision, see {@link RevisionJump}.
  */
 public final class RestoreCleanup {
     /** Of the step itself, in the history. */
@@ -67,32 +65,61 @@ public final class RestoreCleanup {
 
     private RestoreCleanup() {}
 
-    /**
-     * Makes the state that of a new cluster.
-     *
-     * @return its newest revision
-     */
+    /** Begins a new cluster {@link RevisionGap#SIZE} revisions ahead, and returns its first revision. */
     public static long begin(StateMap map) {
+        long revision = ClusterState.revision(map) + RevisionGap.SIZE;
+        begin(map, revision, false);
+        return revision;
+    }
+
+    /**
+     * Makes the state that of a new cluster, which begins at the given revision.
+     *
+     * @param isCopy whether the old cluster lives on, so that the new one must call no hook and start no process
+     */
+    public static void begin(StateMap map, long revision, boolean isCopy) {
         long before = ClusterState.revision(map);
-        long revision = before + RevisionGap.SIZE;
-        HashingStateMap hashing = new HashingStateMap(map, before);
         DROPPED_CELLS.forEach(prefix -> removeCells(map, prefix));
-        List<Change> changes = new ArrayList<>(RolloutHandler.endAll(hashing, before, revision));
-        DROPPED.forEach(dropped -> removeKeys(hashing, dropped, before, revision, changes));
         List<Leases.Lease> leases = new ArrayList<>();
         Leases.visit(map, leases::add);
         leases.forEach(lease -> Leases.put(map, lease.withLeft(lease.ttl())));
-        RevisionRecord record =
-                new RevisionRecord(revision, ClusterState.timeMillis(map), NODE, "", List.copyOf(changes));
-        hashing.record(record);
-        if (ConfigArchive.since(map).isPresent()) {
-            ConfigArchive.open(map, ConfigArchive.Retention.AGREED, before)
-                    .add(ConfigHistoryItem.of(map, record, KeyRange.ALL));
+        RevisionJump.commit(map, revision, NODE, hashing -> {
+            List<Change> changes = new ArrayList<>(RolloutHandler.endAll(hashing, before, revision));
+            DROPPED.forEach(dropped -> removeKeys(hashing, dropped, before, revision, changes));
+            if (isCopy) {
+                removeHooks(hashing, before, revision, changes);
+                stopProcesses(hashing, before, revision, changes);
+            }
+            return changes;
+        });
+    }
+
+    private static void removeHooks(StateMap map, long before, long revision, List<Change> changes) {
+        removeKeys(map, new Dropped(Keyspace.HOOK, KeyRange.ALL), before, revision, changes);
+        removeCells(map, SystemKeys.owner(AccessKind.HOOK.text(), ""));
+        map.removeCell(SystemKeys.HOOK_COUNT);
+    }
+
+    private static void stopProcesses(StateMap map, long before, long revision, List<Change> changes) {
+        for (Processes.Process process : Processes.list(map, "", Limits.PROCESSES_MAX)) {
+            if (process.run()) {
+                var change = new Change(Keyspace.PROCESS, Processes.keyOf(process.name()));
+                Version.Live former =
+                        map.liveAt(change.keyspace(), change.key(), before).orElseThrow();
+                Bytes stopped = Processes.encode(process.steered(false, process.target(), process.avoid()));
+                map.put(
+                        change.keyspace(),
+                        change.key(),
+                        new Version.Live(
+                                former.createRevision(),
+                                revision,
+                                former.version() + 1,
+                                former.lease(),
+                                former.contentType(),
+                                stopped));
+                changes.add(change);
+            }
         }
-        RevisionGap.put(map, new RevisionGap(before, revision));
-        SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
-        hashing.end();
-        return revision;
     }
 
     /** A prefix may be the whole name of a single cell. */

@@ -2,10 +2,13 @@ package dev.parley.store.table;
 
 import dev.parley.store.data.StateMap;
 import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.FileDisk;
 import dev.parley.store.table.file.Table;
 import dev.parley.store.table.file.TableInfo;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +32,25 @@ public final class TableMigration {
      */
     public static Checkpoint.Description inspect(Path directory) {
         try (Disk disk = FileDisk.open(directory)) {
-            return Checkpoint.describe(Catalog.open(disk, () -> new UUID(0, 0)).manifest());
+            Catalog catalog = Catalog.open(disk, () -> new UUID(0, 0));
+            catalog.verify();
+            return Checkpoint.describe(catalog.manifest());
+        }
+    }
+
+    /**
+     * Copies the tables into an empty directory, while keeping nodes from opening them.
+     *
+     * @throws StoreFailure if there are no tables, or a node has them open
+     */
+    public static void copy(Path directory, Path target) throws IOException {
+        if (!Files.exists(directory.resolve(Manifest.FILE))) {
+            throw new StoreFailure("there are no tables in " + directory);
+        }
+        try (Disk disk = FileDisk.open(directory)) {
+            for (String file : disk.list()) {
+                Files.copy(directory.resolve(file), target.resolve(file));
+            }
         }
     }
 

@@ -88,8 +88,9 @@ final class ArchiveTest {
         store.publish(new Position(new LogIndex(10 + revision), 77, revision));
     }
 
-    private Restore.Result restore() {
-        return Restore.into(ArchiveFile.plain(archive), directory.resolve("target"), NEW_STORE, NEW_LOG);
+    private void restore() {
+        new Restore(NEW_STORE, NEW_LOG, new RevisionFloor(0, 0), false)
+                .write(ArchiveFile.plain(archive), directory.resolve("target"), tables -> {});
     }
 
     private List<String> files() throws IOException {
@@ -112,7 +113,7 @@ final class ArchiveTest {
 
     @Test
     void aRestoredStateHoldsEverythingAndGoesOnFarAbove() {
-        assertInstanceOf(Restore.Result.Restored.class, restore());
+        restore();
 
         try (TableStore store = open(directory.resolve("target"), new UUID(9, 9));
                 StateView view = store.view()) {
@@ -152,7 +153,9 @@ final class ArchiveTest {
                     assertInstanceOf(Verdict.Damaged.class, Archive.verify(ArchiveFile.plain(archive)), "byte " + at);
             assertFalse(damaged.where().isEmpty());
             if (at % 7 == 0) {
-                assertEquals(new Restore.Result.Refused(damaged), restore());
+                assertEquals(
+                        archive + " is damaged, " + damaged,
+                        assertThrows(StoreFailure.class, this::restore).getMessage());
                 assertEquals(before, files());
             }
         }
@@ -179,7 +182,7 @@ final class ArchiveTest {
                     Verdict.Damaged.class, Archive.verify(ArchiveFile.plain(archive)), "of " + length + " bytes");
         }
         Files.write(archive, Arrays.copyOf(sound, sound.length - 1));
-        assertInstanceOf(Restore.Result.Refused.class, restore());
+        assertThrows(StoreFailure.class, this::restore);
         assertFalse(Files.exists(directory.resolve("target")));
     }
 

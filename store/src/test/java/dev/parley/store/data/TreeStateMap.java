@@ -142,7 +142,7 @@ public final class TreeStateMap implements StateMap {
 
     /** Dense, but for what a restore leaves out. */
     private boolean isNext(long revision) {
-        return revision == newest + 1 || revision == newest + RevisionGap.SIZE;
+        return revision == newest + 1 || revision >= newest + RevisionGap.SIZE;
     }
 
     @Override

@@ -111,7 +111,7 @@ final class BackupCommand extends AskingCommand {
         } catch (BackupRefusal refusal) {
             throw new CommandFailure(ExitCode.FAILED, "cannot back up into " + directory + ": " + refusal.getMessage());
         } catch (IOException failure) {
-            throw FileFailure.of(failure);
+            throw FileFailure.ofWrite(directory, failure);
         }
     }
 
@@ -146,7 +146,7 @@ final class BackupCommand extends AskingCommand {
                 Files.deleteIfExists(partial);
             }
         } catch (IOException failure) {
-            throw FileFailure.of(failure);
+            throw FileFailure.ofWrite(out, failure);
         }
     }
 

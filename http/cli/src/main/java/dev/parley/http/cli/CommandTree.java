@@ -1,6 +1,7 @@
 package dev.parley.http.cli;
 
 import dev.parley.http.Nearest;
+import dev.parley.http.cli.backup.ExtractCommand;
 import dev.parley.http.cli.cert.CertCommands;
 import dev.parley.http.cli.cluster.EventsCommand;
 import dev.parley.http.cli.console.CommandFailure;
@@ -112,6 +113,7 @@ final class CommandTree {
         all.put("prove", () -> new ProveCommand(terminal));
         all.put("cert", () -> CertCommands.line());
         all.put("backup", () -> new BackupCommand(terminal));
+        all.put("extract", () -> new ExtractCommand(terminal));
         all.put("restore", () -> new RestoreCommand(terminal));
         all.put("import", () -> EtcdCommands.importing(terminal));
         all.put("export", () -> EtcdCommands.exporting(terminal));

@@ -21,12 +21,15 @@ import dev.parley.http.cli.moving.ToldOnScreen;
 import dev.parley.http.cli.output.ProgressLine;
 import dev.parley.http.etcd.snapshot.DamagedSnapshot;
 import dev.parley.http.etcd.snapshot.SnapshotReader;
+import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
@@ -176,12 +179,12 @@ final class EtcdCommands {
 
         private SideBySide copyServer(Import moving, Gateway etcd) throws IOException {
             requireNothingToLose(moving, etcd);
-            return moving.copy(new RunningEtcd(etcd));
+            return moving.copy(new RunningEtcd(etcd, prefix));
         }
 
         private void requireNothingToLose(Import moving, Gateway etcd) throws IOException {
             if (!replace) {
-                moving.requireNothingToLose(new RunningEtcd(etcd));
+                moving.requireNothingToLose(new RunningEtcd(etcd, prefix));
             }
         }
 
@@ -281,7 +284,11 @@ final class EtcdCommands {
                     });
                     progress.reading("verifying", Files.size(partial));
                     SnapshotReader.verify(partial);
+                    try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                        written.force(true);
+                    }
                     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                    DurableDirectories.forceNameOf(file);
                 } finally {
                     Files.deleteIfExists(partial);
                 }
@@ -315,7 +322,7 @@ final class EtcdCommands {
                             .decode(message.at("/result/blob").asText()));
                 }
             } catch (IOException disk) {
-                throw FileFailure.of(disk);
+                throw FileFailure.ofWrite(file, disk);
             }
         }
     }

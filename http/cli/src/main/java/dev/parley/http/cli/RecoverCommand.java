@@ -1,5 +1,7 @@
 package dev.parley.http.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.backup.AboveOption;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
@@ -9,8 +11,9 @@ import dev.parley.http.node.directory.SurvivorRecovery;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import java.nio.file.Path;
-import java.util.OptionalLong;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code parley recover --new-log}: what an operator decides when the cluster has lost its majority or its log. */
@@ -26,26 +29,43 @@ final class RecoverCommand extends PrintingCommand {
     @Option(names = "--data", paramLabel = "<directory>", required = true, description = "Of the most advanced node.")
     Path data = Path.of("");
 
+    @Mixin
+    AboveOption above = new AboveOption();
+
     RecoverCommand(Terminal terminal) {
         super(terminal);
+    }
+
+    /** With JSON output, standard error is reserved for a problem, so the result carries the warning. */
+    private void warn(ObjectNode result, String warning) {
+        result.withArrayProperty("warnings").add(warning);
+        if (!form.isJson()) {
+            terminal.err().println("warning: " + warning);
+        }
     }
 
     @Override
     public void run() {
         try {
-            var recovered = SurvivorRecovery.run(data, NodeEnvironment.real());
+            NodeEnvironment environment = NodeEnvironment.real();
+            var recovered = SurvivorRecovery.run(data, above.floor(environment), environment);
+            ObjectNode result = Endpoint.JSON
+                    .createObjectNode()
+                    .put("log", recovered.log().toString())
+                    .put("former_log", recovered.former().toString())
+                    .put("applied_index", recovered.appliedIndex())
+                    .put("revision", recovered.revision())
+                    .put("replayed_entries", recovered.replayedEntries().orElse(0))
+                    .put("first_revision", recovered.jump().to());
+            AboveOption.warning(recovered.jump()).ifPresent(warning -> warn(result, warning));
             print(
-                    Endpoint.JSON
-                            .createObjectNode()
-                            .put("log", recovered.log().toString())
-                            .put("former_log", recovered.former().toString())
-                            .put("applied_index", recovered.appliedIndex())
-                            .put("revision", recovered.revision())
-                            .put("replayed_entries", recovered.replayedEntries().orElse(0)),
+                    result,
                     "log " + recovered.former() + " is given up for " + recovered.log() + ", which begins behind entry "
                             + recovered.appliedIndex() + " at revision " + recovered.revision()
                             + System.lineSeparator()
                             + sources(recovered.replayedEntries()) + "; the last revision is " + recovered.revision()
+                            + ", and the cluster continues at revision "
+                            + recovered.jump().to()
                             + System.lineSeparator()
                             + "start this node first; it serves alone, and the others join with empty directories");
         } catch (StartFailure failure) {
@@ -53,9 +73,9 @@ final class RecoverCommand extends PrintingCommand {
         }
     }
 
-    private static String sources(OptionalLong replayed) {
+    private static String sources(Optional<Integer> replayed) {
         return replayed.isPresent()
-                ? "kept the tables and " + replayed.getAsLong() + " later entries of ZooKeeper's log"
+                ? "kept the tables and " + replayed.get() + " later entries of ZooKeeper's log"
                 : "kept the tables only, because this directory has no copy of ZooKeeper's log";
     }
 }

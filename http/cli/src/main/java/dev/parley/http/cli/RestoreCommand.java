@@ -1,6 +1,8 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.backup.AboveOption;
+import dev.parley.http.cli.backup.RecoveryPointOptions;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
@@ -12,6 +14,7 @@ import dev.parley.http.cli.output.ProgressLine;
 import dev.parley.http.node.directory.OfflineMaintenance;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.Restore;
 import dev.parley.store.backup.continuous.BackupDirectory;
 import dev.parley.store.backup.continuous.BackupRefusal;
 import dev.parley.store.backup.continuous.LogReplay;
@@ -20,10 +23,9 @@ import dev.parley.store.storage.StoreFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,8 +38,10 @@ import picocli.CommandLine.Parameters;
                 "Makes a backup the data directory of the first node of a new cluster. Verifies it before anything"
                         + " is written.")
 final class RestoreCommand extends PrintingCommand {
-    /** It is verified before and after the directory is made, and then copied. */
-    private static final int TIMES_READ = 3;
+    /** The archive is verified, and then copied. */
+    private static final int TIMES_READ = 2;
+
+    private static final int NAMES_SHOWN_MAX = 10;
 
     @Parameters(paramLabel = "<archive|directory>")
     Path archive = Path.of("");
@@ -53,18 +57,16 @@ final class RestoreCommand extends PrintingCommand {
     String cluster = "";
 
     @Option(
-            names = "--to-time",
-            paramLabel = "<time>",
-            description = "From a continuous backup: the state at this time, such as 2026-03-01T14:29:59Z.")
-    @Nullable
-    String toTime;
+            names = "--copy",
+            description =
+                    "Makes a copy that can run beside the original cluster: its hooks are removed, and its processes are stopped.")
+    boolean isCopy;
 
-    @Option(
-            names = "--to-revision",
-            paramLabel = "<revision>",
-            description = "From a continuous backup: the state at this revision.")
-    @Nullable
-    Long toRevision;
+    @Mixin
+    RecoveryPointOptions moment = new RecoveryPointOptions();
+
+    @Mixin
+    AboveOption above = new AboveOption();
 
     @Mixin
     KeyFile key = new KeyFile();
@@ -73,34 +75,12 @@ final class RestoreCommand extends PrintingCommand {
         super(terminal);
     }
 
-    private RecoveryPoint point() {
-        if (toTime != null && toRevision != null) {
-            throw new CommandFailure(ExitCode.USAGE, "give either --to-time or --to-revision");
-        }
-        if (toRevision != null) {
-            return new RecoveryPoint.ByRevision(toRevision);
-        }
-        if (toTime == null) {
-            return new RecoveryPoint.Latest();
-        }
-        try {
-            return new RecoveryPoint.ByTime(
-                    OffsetDateTime.parse(toTime.strip().replace(' ', 'T').replace(',', '.'))
-                            .toInstant()
-                            .toEpochMilli());
-        } catch (DateTimeParseException | ArithmeticException malformed) {
-            throw new CommandFailure(
-                    ExitCode.USAGE,
-                    "--to-time must be a date and a time with a zone, such as 2026-03-01T14:29:59Z or"
-                            + " 2026-03-01T15:29:59+01:00, was " + toTime);
-        }
-    }
-
-    private OfflineMaintenance.Restored replayed(RecoveryPoint point, Optional<String> name) throws IOException {
+    private OfflineMaintenance.Restored replayed(RecoveryPoint point, OfflineMaintenance.Target target)
+            throws IOException {
         try {
             LogReplay replay = BackupDirectory.open(archive, key.key()).replayTo(point);
             replay.bypassed().forEach(damage -> terminal.err().println(damage + "; using an older full backup"));
-            return new OfflineMaintenance(NodeEnvironment.real()).restore(replay, data, name);
+            return new OfflineMaintenance(NodeEnvironment.real()).restore(replay, target);
         } catch (BackupRefusal | StoreFailure refusal) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -108,9 +88,10 @@ final class RestoreCommand extends PrintingCommand {
         }
     }
 
-    private OfflineMaintenance.Restored restored(RecoveryPoint point, Optional<String> name) throws IOException {
+    private OfflineMaintenance.Restored restored(RecoveryPoint point, OfflineMaintenance.Target target)
+            throws IOException {
         if (BackupDirectory.isAt(archive)) {
-            return replayed(point, name);
+            return replayed(point, target);
         }
         if (!(point instanceof RecoveryPoint.Latest)) {
             throw new CommandFailure(
@@ -118,16 +99,58 @@ final class RestoreCommand extends PrintingCommand {
         }
         try (var progress = new ProgressLine(terminal)) {
             progress.reading("restoring", TIMES_READ * archive.toFile().length());
-            return new OfflineMaintenance(NodeEnvironment.real()).restore(key.of(archive), data, name);
+            return new OfflineMaintenance(NodeEnvironment.real()).restore(key.of(archive), target);
         }
     }
 
-    /** With JSON output, standard error is reserved for a problem, so the result carries the warning. */
-    private void warnOfTokens(String oldCluster, ObjectNode result) {
-        String warning = "the restored cluster has a new id, so it refuses all existing tokens; create new ones with"
+    private static String tokenWarning(String oldCluster) {
+        return "the restored cluster has a new id, so it refuses all existing tokens; create new ones with"
                 + " parley admin and parley token new, or restore again with --cluster.id " + oldCluster
                 + " to keep them";
-        result.putArray("warnings").add(warning);
+    }
+
+    private void report(OfflineMaintenance.Restored restored) {
+        Restore.Summary summary = restored.summary();
+        ObjectNode result = Endpoint.JSON
+                .createObjectNode()
+                .put("data", data.toString())
+                .put("cluster", restored.cluster())
+                .put("revision", summary.jump().to())
+                .put("restored_revision", summary.jump().from());
+        summary.hooks().forEach(result.putArray(isCopy ? "removed_hooks" : "hooks")::add);
+        summary.processes().forEach(result.putArray(isCopy ? "stopped_processes" : "processes")::add);
+        if (restored.invalidatesTokens()) {
+            warn(result, tokenWarning(restored.contents().cluster()));
+        }
+        AboveOption.warning(summary.jump()).ifPresent(warning -> warn(result, warning));
+
+        List<String> lines = new ArrayList<>();
+        lines.add("restored revision " + summary.jump().from() + " of cluster "
+                + restored.contents().cluster() + " into " + data);
+        lines.add("cluster " + restored.cluster() + " begins at revision "
+                + summary.jump().to() + "; start this node first, then join empty ones");
+        if (!summary.hooks().isEmpty()) {
+            lines.add((isCopy ? "removed these hooks: " : "the cluster will call these hooks (--copy removes them): ")
+                    + names(summary.hooks()));
+        }
+        if (!summary.processes().isEmpty()) {
+            lines.add((isCopy
+                            ? "stopped these processes: "
+                            : "the cluster will start these processes (--copy stops them): ")
+                    + names(summary.processes()));
+        }
+        print(result, String.join(System.lineSeparator(), lines));
+    }
+
+    private static String names(List<String> all) {
+        return all.size() <= NAMES_SHOWN_MAX
+                ? String.join(", ", all)
+                : names(all.subList(0, NAMES_SHOWN_MAX)) + " and " + (all.size() - NAMES_SHOWN_MAX) + " more";
+    }
+
+    /** With JSON output, standard error is reserved for a problem, so the result carries the warning. */
+    private void warn(ObjectNode result, String warning) {
+        result.withArrayProperty("warnings").add(warning);
         if (!form.isJson()) {
             terminal.err().println("warning: " + warning);
         }
@@ -139,27 +162,13 @@ final class RestoreCommand extends PrintingCommand {
         if (name.isPresent() && !cluster.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,127}")) {
             throw new CommandFailure(ExitCode.USAGE, "--cluster.id must be a name, was " + cluster);
         }
-        RecoveryPoint point = point();
+        RecoveryPoint point = moment.point();
+        var target = new OfflineMaintenance.Target(data, name, above.floor(NodeEnvironment.real()), isCopy);
         if (!Files.exists(archive)) {
             throw new CommandFailure(ExitCode.FAILED, "there is no " + archive);
         }
         try {
-            var restored = restored(point, name);
-            ObjectNode result = Endpoint.JSON
-                    .createObjectNode()
-                    .put("data", data.toString())
-                    .put("cluster", restored.cluster())
-                    .put("revision", restored.revision());
-            if (restored.invalidatesTokens()) {
-                warnOfTokens(restored.contents().cluster(), result);
-            }
-            print(
-                    result,
-                    "restored revision "
-                            + restored.sourceRevision() + " of cluster "
-                            + restored.contents().cluster() + " into " + data + System.lineSeparator() + "cluster "
-                            + restored.cluster() + " begins at revision " + restored.revision()
-                            + "; start this node first, then join empty ones");
+            report(restored(point, target));
         } catch (IOException failure) {
             throw FileFailure.of(failure);
         } catch (StartFailure failure) {

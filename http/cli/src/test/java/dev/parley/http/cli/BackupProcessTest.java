@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.store.backup.RevisionFloor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,9 +111,10 @@ final class BackupProcessTest {
         assertEquals("second", client.value(port, "a"));
         assertEquals("first", client.get(port, "/v1/kv/a?revision=1").body());
         assertEquals(2, json(port, "/v1/history/a").path("items").size());
-        assertEquals(revision + GAP, newestAt(port));
+        long first = newestAt(port);
+        assertTrue(first > revision + GAP, "begins at " + first);
         client.put(port, "a", "third");
-        assertEquals(revision + GAP + 1, newestAt(port));
+        assertEquals(first + 1, newestAt(port));
         assertTrue(json(port, "/v1/status").path("cluster").asText().startsWith("parley-"));
         assertEquals(List.of("dev"), json(port, "/v1/members").path("members").findValuesAsText("id"));
     }
@@ -147,16 +149,22 @@ final class BackupProcessTest {
         var refused = start("dev", "--port", Integer.toString(port), "--data", "data");
         ParleyProcess.await("refusal", () -> client.get(port, "/readyz").body().contains("log-behind-replica"));
         stop(refused);
-        assertTrue(run(0, "recover", "--new-log", "--data", "data").getFirst().contains("is given up"));
+        assertTrue(run(0, "recover", "--new-log", "--data", "data", "--above=" + RevisionFloor.MAX)
+                .getFirst()
+                .contains("is given up"));
 
         var second = dev(port, "data");
         assertEquals("kept", client.value(port, "a"));
-        assertEquals(1, newestAt(port));
+        assertEquals(RevisionFloor.MAX + GAP, newestAt(port));
+        assertEquals(
+                410,
+                client.get(port, "/v1/watch?prefix=a&from=" + (RevisionFloor.MAX + 1))
+                        .status());
         assertEquals(201, client.put(port, "b", "new").status());
         stop(second);
         dev(port, "data");
         assertEquals("new", client.value(port, "b"));
-        assertEquals(2, newestAt(port));
+        assertEquals(RevisionFloor.MAX + GAP + 1, newestAt(port));
     }
 
     private void takesAnEncryptedBackup() throws IOException {

@@ -53,7 +53,7 @@ final class HelpExamplesTest {
             "bench", "keeps the machine busy",
             "run", "needs Node.js or nginx",
             "(members (promote|demote|replace|remove|drain)|process migrate)", "needs several nodes",
-            "(backup --follow|restore /backups)", "needs a continuous backup, which runs until it is stopped",
+            "(backup --follow|(restore|extract) /backups)", "needs a continuous backup, which runs until it is stopped",
             "audit verify copy-of-audit", "needs a snapshot of the ledger, which a node writes only after some time",
             "import etcd", "needs etcd");
 

@@ -1,12 +1,21 @@
 package dev.parley.http.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.OfflineTables;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.proof.RevisionTree;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.table.TableStore;
+import dev.parley.store.view.Hooks;
+import dev.parley.store.view.Processes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -32,8 +41,9 @@ final class RestoreCommandTest {
                 Objects.requireNonNull(getClass().getResourceAsStream("/released/" + release + "/backup.gz")))) {
             Files.copy(in, backup);
         }
+        // Without --above, the result would depend on the clock of the machine that took the backup.
         var run = new CommandRun(
-                Map.of(), "restore " + backup + " --data " + directory.resolve(data) + flags, new byte[0]);
+                Map.of(), "restore " + backup + " --above 1000 --data " + directory.resolve(data) + flags, new byte[0]);
         assertEquals(0, run.exitCode(), run::errors);
         return run;
     }
@@ -50,6 +60,23 @@ final class RestoreCommandTest {
         CommandRun json = restore(WITH_TOKENS, "json", " --json");
         assertEquals("", json.errors());
         assertEquals(1, Endpoint.JSON.readTree(json.output()).path("warnings").size());
+    }
+
+    @Test
+    void aRestoreSaysWhatWillStartAndACopyStartsNothing() throws IOException {
+        String plain = restore(WITH_TOKENS, "plain", "").output();
+        assertTrue(plain.contains("will call these hooks") && plain.contains("(--copy stops them): beat"), plain);
+
+        String copy = restore(WITH_TOKENS, "copy", " --copy").output();
+        assertTrue(copy.contains("stopped these processes: beat"), copy);
+        try (TableStore store = OfflineTables.open(directory.resolve("copy/tables"));
+                StateView state = store.view()) {
+            long revision = state.position().revision();
+            assertEquals(0, Hooks.count(state));
+            assertEquals(0, state.count(Keyspace.HOOK, KeyRange.ALL, revision));
+            assertFalse(Processes.find(state, "beat").orElseThrow().run());
+            assertEquals(RevisionTree.recompute(state, revision), new RevisionTree(state).digest(revision));
+        }
     }
 
     @Test

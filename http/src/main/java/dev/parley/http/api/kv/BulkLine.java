@@ -21,8 +21,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads one line of a bulk load. */
-final class BulkLine {
+/** Reads and writes the lines of a bulk load. */
+public final class BulkLine {
     private static final LeaseChoice NO_LEASE = new LeaseChoice.None();
 
     private BulkLine() {}
@@ -97,15 +97,24 @@ final class BulkLine {
     }
 
     /** Writes the line that {@link #read} turns into this key again. */
-    static void write(JsonWriter json, Key key, Version.Live version, boolean base64) {
-        json.object().name("put").object();
+    public static void write(JsonWriter json, Key key, Version.Live version, boolean base64) {
+        begin(json, "put", key);
+        KeyJson.value(json, version.value().unsafeArray(), base64 || isTooLongAsText(version.value()));
+        json.name("content_type").text(version.contentType());
+        json.end().end().newline();
+    }
+
+    public static void writeDelete(JsonWriter json, Key key) {
+        begin(json, "delete", key);
+        json.end().end().newline();
+    }
+
+    private static void begin(JsonWriter json, String operation, Key key) {
+        json.object().name(operation).object();
         KeyJson.key(json, key);
         if (!key.isText() && TextEncoding.isUtf8(key.bytes().unsafeArray())) {
             json.name("key_base64").base64(key.bytes().unsafeArray()); // it has a NUL, which the field key refuses
         }
-        KeyJson.value(json, version.value().unsafeArray(), base64 || isTooLongAsText(version.value()));
-        json.name("content_type").text(version.contentType());
-        json.end().end().newline();
     }
 
     /** JSON takes six bytes for a control character, so the largest values could exceed the longest line. */

@@ -60,6 +60,9 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
     /** Reads every piece, and returns a sentence for each one that is missing or damaged. */
     public List<String> verify() throws IOException {
         List<String> findings = new ArrayList<>();
+        if (catalog.fulls().isEmpty()) {
+            findings.add("there is no full backup, so nothing can be restored");
+        }
         for (Piece piece : catalog.pieces()) {
             damage(piece).ifPresent(findings::add);
         }
@@ -76,35 +79,52 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
         for (RestoreChain chain : catalog.chainsTo(point)) {
             Optional<String> damage = damage(chain.full());
             if (damage.isEmpty()) {
-                readUpTo(chain, point, page -> {});
-                return new LogReplay(this, chain, point, List.copyOf(findings));
+                long lastIndex =
+                        point instanceof RecoveryPoint.ByTime(long millis) ? indexAt(chain, millis) : Long.MAX_VALUE;
+                var end = new LogReplay.End(
+                        lastIndex, point instanceof RecoveryPoint.ByRevision(long wanted) ? wanted : Long.MAX_VALUE);
+                readUpTo(chain, end, page -> {});
+                return new LogReplay(this, chain, end, List.copyOf(findings));
             }
             findings.add(damage.get());
         }
         throw new BackupRefusal(
                 findings.isEmpty()
                         ? "the backup does not contain " + point + "; it holds " + catalog.describeRanges()
+                                + (point instanceof RecoveryPoint.ByTime
+                                        ? "; if a clock was wrong, use --to-revision"
+                                        : "")
                         : String.join("; ", findings));
     }
 
-    /** Reads the pages of a chain up to the first one that reaches the point, so that damage after the point does not matter. */
-    void readUpTo(RestoreChain chain, RecoveryPoint point, Consumer<LogPage> reader) throws IOException {
-        if (point.endsWith(chain.full().revision(), chain.full().takenAtMillis())) {
-            return;
-        }
-        for (SegmentPiece segment : chain.segmentsToReplay()) {
-            boolean goesOn = read(segment, page -> {
-                reader.accept(page);
-                return !reaches(page, point);
-            });
-            if (!goesOn) {
-                return;
+    private long indexAt(RestoreChain chain, long millis) throws IOException {
+        var search = new TimeSearch(chain.full(), millis);
+        try {
+            readWhile(chain, search::add);
+        } catch (BackupRefusal damage) {
+            if (!search.hasUndisputedCut()) {
+                throw damage;
             }
+        }
+        return search.result();
+    }
+
+    /** Reads the pages of a chain up to the first one that reaches the end, so that later damage does not matter. */
+    void readUpTo(RestoreChain chain, LogReplay.End end, Consumer<LogPage> reader) throws IOException {
+        if (!end.isReachedBy(chain.full().index(), chain.full().revision())) {
+            readWhile(chain, page -> {
+                reader.accept(page);
+                return page.entries().stream().noneMatch(entry -> end.isReachedBy(page.last(), entry.revision()));
+            });
         }
     }
 
-    private static boolean reaches(LogPage page, RecoveryPoint point) {
-        return page.entries().stream().anyMatch(entry -> point.endsWith(entry.revision(), entry.atMillis()));
+    private void readWhile(RestoreChain chain, Predicate<LogPage> reader) throws IOException {
+        for (SegmentPiece segment : chain.segmentsToReplay()) {
+            if (!read(segment, reader)) {
+                return;
+            }
+        }
     }
 
     ArchiveFile archive(FullPiece full) {

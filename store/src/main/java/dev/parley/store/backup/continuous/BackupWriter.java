@@ -123,7 +123,9 @@ public final class BackupWriter implements AutoCloseable {
      *
      * @throws BackupRefusal if the page is of another log
      */
-    public synchronized void append(LogPage page) throws IOException {
+    public synchronized void append(FetchedPage fetched) throws IOException {
+        LogPage page = fetched.toStore();
+        page = page.completeUntil(Math.max(page.completeUntilMillis(), completeSoFar(fetched.receivedMillis())));
         requireSameLog(page.log());
         if (page.after() < catalog.lastIndex()) {
             throw new BackupRefusal("the backup has log entries up to " + catalog.lastIndex()
@@ -150,12 +152,16 @@ public final class BackupWriter implements AutoCloseable {
         segmentBegun = true;
     }
 
-    private void commit(LogPage page, long after, long revision, long bytes) throws IOException {
-        // The clocks of the nodes differ, and what was complete stays complete.
-        long before =
+    /** What was complete stays complete, although the nodes' clocks differ. A time in the future, however, came from a wrong clock. */
+    private long completeSoFar(long nowMillis) {
+        long recorded =
                 catalog.segments().isEmpty() ? 0 : catalog.segments().getLast().completeUntilMillis();
-        long completeUntil = Math.max(before, page.completeUntilMillis());
-        commit(catalog.with(page.log(), new SegmentPiece(after, page.last(), revision, completeUntil, bytes)));
+        return recorded <= nowMillis ? recorded : 0;
+    }
+
+    private void commit(LogPage page, long after, long revision, long bytes) throws IOException {
+        commit(catalog.with(
+                page.log(), new SegmentPiece(after, page.last(), revision, page.completeUntilMillis(), bytes)));
     }
 
     private byte[] frame(LogPage page) {

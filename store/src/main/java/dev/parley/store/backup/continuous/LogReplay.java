@@ -29,14 +29,21 @@ public final class LogReplay {
 
     private final BackupDirectory directory;
     private final RestoreChain chain;
-    private final RecoveryPoint point;
+    private final End end;
     private final List<String> bypassed;
 
-    LogReplay(BackupDirectory directory, RestoreChain chain, RecoveryPoint point, List<String> bypassed) {
+    LogReplay(BackupDirectory directory, RestoreChain chain, End end, List<String> bypassed) {
         this.directory = directory;
         this.chain = chain;
-        this.point = point;
+        this.end = end;
         this.bypassed = bypassed;
+    }
+
+    /** The replay ends with this log entry or this revision, whichever comes first. */
+    record End(long index, long revision) {
+        boolean isReachedBy(long appliedIndex, long appliedRevision) {
+            return appliedIndex >= index || appliedRevision >= revision;
+        }
     }
 
     /** The full backup from which the replay starts. */
@@ -58,14 +65,14 @@ public final class LogReplay {
         Optional<StoredEntry> firstAfterPoint;
         try (TableStore store = open(tables)) {
             var run = new Run(store, nanos);
-            directory.readUpTo(chain, point, run::apply);
+            directory.readUpTo(chain, end, run::apply);
             flush(store, nanos);
             firstAfterPoint = run.firstAfterPoint;
         } catch (IOException | BackupRefusal failure) {
             throw new StoreFailure("cannot replay " + directory.path() + ": " + failure.getMessage(), failure);
         }
-        if (point instanceof RecoveryPoint.ByRevision(long wanted) && firstAfterPoint.isPresent()) {
-            applyPart(tables, firstAfterPoint.get(), wanted, nanos);
+        if (firstAfterPoint.isPresent()) {
+            applyPart(tables, firstAfterPoint.get(), end.revision(), nanos);
         }
     }
 
@@ -123,7 +130,7 @@ public final class LogReplay {
                 }
                 // A restored cluster begins a new log, so stamps have no meaning here.
                 var stored = new StoredEntry(new LogIndex(index), Position.START.stamp(), entry.content());
-                if (point.isBefore(entry.revision(), entry.atMillis())) {
+                if (entry.revision() > end.revision()) {
                     firstAfterPoint = Optional.of(stored);
                     return;
                 }
@@ -133,7 +140,7 @@ public final class LogReplay {
                             + " in the cluster, and to " + store.position().revision() + " in the replay");
                 }
                 store.maintain(nanos.getAsLong());
-                if (point.endsWith(entry.revision(), entry.atMillis())) {
+                if (end.isReachedBy(index, entry.revision())) {
                     return;
                 }
             }

@@ -7,11 +7,6 @@ public sealed interface RecoveryPoint {
     /** Whether a state with this revision and time lies after the point. */
     boolean isBefore(long revision, long atMillis);
 
-    /** Whether no log entry after a state with this revision and time is needed for the point. */
-    default boolean endsWith(long revision, long atMillis) {
-        return isBefore(revision, atMillis);
-    }
-
     /** Whether a history that ends at this revision, and is complete until this time, contains the point. */
     boolean isReachedBy(long revision, long completeUntilMillis);
 
@@ -37,11 +32,6 @@ public sealed interface RecoveryPoint {
         @Override
         public boolean isBefore(long revision, long atMillis) {
             return wanted < revision;
-        }
-
-        @Override
-        public boolean endsWith(long revision, long atMillis) {
-            return wanted <= revision;
         }
 
         @Override

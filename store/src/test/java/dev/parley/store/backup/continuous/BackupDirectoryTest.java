@@ -10,6 +10,7 @@ import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveKey;
 import dev.parley.store.backup.ArchiveWriter;
 import dev.parley.store.backup.Restore;
+import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.backup.continuous.RecoveryPoint.ByRevision;
 import dev.parley.store.backup.continuous.RecoveryPoint.ByTime;
 import dev.parley.store.backup.continuous.RecoveryPoint.Latest;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batch n of the cluster is written at second n, and puts three new keys, so the revision of a state equals its number of keys. */
 final class BackupDirectoryTest {
+    private static final long HOUR = 3_600_000;
     private static final UUID LOG = new UUID(7, 7);
     private static final Optional<ArchiveKey> KEY = ArchiveKey.parse(new byte[32]);
 
@@ -63,6 +65,9 @@ final class BackupDirectoryTest {
     private BackupWriter writer;
     private long batches;
     private int restores;
+    private long nodeClockError;
+    private long followerClockError;
+    private long agreedMillis;
 
     @BeforeEach
     void start() throws IOException {
@@ -99,6 +104,63 @@ final class BackupDirectoryTest {
         assertEquals(3, restore(new ByTime(1_999)));
         assertEquals(6, restore(new ByTime(2_000)));
         assertRefused(new ByTime(3_001), "does not contain 1970-01-01T00:00:03.001Z");
+    }
+
+    @Test
+    void aClockThatWasAheadBeforeTheFullBackupDoesNotMatter() throws IOException {
+        followWithClocksAhead(1, HOUR, HOUR);
+        takeFull();
+        follow(3);
+
+        assertEquals(9, restore(new ByTime(3_500)));
+        assertRefused(new ByTime(5_000), "does not contain");
+    }
+
+    @Test
+    void aNodeWhoseClockStaysAheadIsContradictedByTheFollower() throws IOException {
+        takeFull();
+        follow(2);
+        followWithClocksAhead(5, 5_000, 0);
+
+        assertEquals(3, restore(new ByTime(1_500)));
+        assertRefused(new ByTime(4_200), "any revision from 6 to 15");
+        assertRefused(new ByTime(8_000), "does not contain");
+    }
+
+    @Test
+    void clocksThatWereAllAheadAreRevealedWhenTheyAreSetBack() throws IOException {
+        takeFull();
+        follow(1);
+        followWithClocksAhead(2, HOUR, HOUR);
+        follow(3);
+
+        assertRefused(new ByTime(2_500), "any revision from 3 to 9");
+        assertRefused(new ByTime(5_500), "any revision from 3 to 15");
+    }
+
+    @Test
+    void aBackupDoesNotCoverTimesLongAfterItsLastEntry() throws IOException {
+        takeFull();
+        writer.append(new FetchedPage(write().completeUntil(HOUR), HOUR, HOUR));
+
+        assertRefused(new ByTime(HOUR / 2), "a clock was wrong; --to-revision 3");
+    }
+
+    private void followWithClocksAhead(int count, long nodeMillis, long followerMillis) throws IOException {
+        nodeClockError = nodeMillis;
+        followerClockError = followerMillis;
+        follow(count);
+        nodeClockError = 0;
+        followerClockError = 0;
+    }
+
+    @Test
+    void aBackupWithoutAFullBackupIsNotSound() throws IOException {
+        follow(1);
+
+        assertEquals(
+                List.of("there is no full backup, so nothing can be restored"),
+                BackupDirectory.open(backup, key).verify());
     }
 
     @Test
@@ -163,6 +225,7 @@ final class BackupDirectoryTest {
         assertEquals(List.of(full + " is missing"), writer.lostPieces());
         assertEquals(6, restore(new Latest()));
         Files.delete(backup.resolve(writer.catalog().segments().getLast().name()));
+        assertEquals(0, restore(new ByTime(500)));
         assertEquals(2, restore(new ByRevision(2)));
         assertEquals(3, restore(new ByRevision(3)));
     }
@@ -204,7 +267,9 @@ final class BackupDirectoryTest {
     void aDirectoryHasOneWriterOneClusterAndOneKey() throws IOException {
         follow(1);
         assertThrows(BackupRefusal.class, () -> BackupWriter.open(backup, key, random));
-        assertThrows(BackupRefusal.class, () -> writer.append(new LogPage(new UUID(8, 8), 2, 0, List.of())));
+        assertThrows(
+                BackupRefusal.class,
+                () -> writer.append(new FetchedPage(new LogPage(new UUID(8, 8), 2, 0, List.of()), 0, 0)));
         writer.close();
         assertThrows(BackupRefusal.class, () -> BackupWriter.open(backup, KEY, random));
         assertThrows(BackupRefusal.class, () -> BackupWriter.open(directory.resolve("cluster"), key, random));
@@ -233,15 +298,18 @@ final class BackupDirectoryTest {
                         new Command.LeaseChoice.None(),
                         Command.Precondition.NONE)))
                 .toList();
-        long millis = 1_000 * batches;
+        long millis = 1_000 * batches + nodeClockError;
+        agreedMillis = Math.max(agreedMillis, millis);
         Bytes content = apply(new LogEntry.Batch(1, batches, millis, puts));
         return new LogPage(
-                LOG, after, millis, List.of(new AppliedEntry(cluster.position().revision(), millis, content)));
+                LOG, after, millis, List.of(new AppliedEntry(cluster.position().revision(), agreedMillis, content)));
     }
 
     private void follow(int count) throws IOException {
         for (int i = 0; i < count; i++) {
-            writer.append(write());
+            LogPage page = write();
+            long now = 1_000 * batches + followerClockError;
+            writer.append(new FetchedPage(page, now, now));
         }
     }
 
@@ -271,7 +339,8 @@ final class BackupDirectoryTest {
     private long restore(RecoveryPoint point) throws IOException {
         LogReplay replay = BackupDirectory.open(backup, key).replayTo(point);
         Path tables = directory.resolve("restored-" + restores++);
-        Restore.into(replay.base(), tables, new UUID(2, 2), new UUID(3, 3), files -> replay.applyTo(files, () -> 0));
+        new Restore(new UUID(2, 2), new UUID(3, 3), new RevisionFloor(0, 0), false)
+                .write(replay.base(), tables, files -> replay.applyTo(files, () -> 0));
         try (TableStore restored = open(tables)) {
             long revision = restored.position().revision();
             long keys = restored.map().count(Keyspace.KV, KeyRange.ALL, revision);

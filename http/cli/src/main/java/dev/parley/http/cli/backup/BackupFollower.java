@@ -9,6 +9,7 @@ import dev.parley.store.backup.continuous.BackupCatalog;
 import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
 import dev.parley.store.backup.continuous.BackupRefusal;
 import dev.parley.store.backup.continuous.BackupWriter;
+import dev.parley.store.backup.continuous.FetchedPage;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
@@ -36,7 +37,6 @@ public final class BackupFollower {
     private static final Duration BUSY_POLL = Duration.ofMillis(100);
 
     private static final long BUSY_BYTES = 256 << 10;
-    private static final long BEHIND_BYTES = 1 << 20;
     private static final Duration STANDBY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration RETRY_MAX = Duration.ofMinutes(5);
 
@@ -54,6 +54,7 @@ public final class BackupFollower {
     private final LongSupplier epochMillis;
     private volatile String logProblem = "";
     private volatile String fullProblem = "";
+    private String clockProblem = "";
     private volatile boolean connected;
 
     public BackupFollower(
@@ -110,7 +111,7 @@ public final class BackupFollower {
                 }
                 logProblem = report(logProblem, "cannot read the log: " + failure.getMessage());
             }
-            List<String> problems = Stream.of(logProblem, fullProblem)
+            List<String> problems = Stream.of(logProblem, fullProblem, clockProblem)
                     .filter(problem -> !problem.isEmpty())
                     .toList();
             BackupStatusFile.write(directory, writer.catalog(), sources.current(), problems, epochMillis.getAsLong());
@@ -122,8 +123,11 @@ public final class BackupFollower {
     private Duration copyPage() throws IOException {
         NodeUrl previous = sources.current();
         long after = writer.catalog().lastIndex();
+        long askedMillis = epochMillis.getAsLong();
         LogPage page = sources.next(after);
-        writer.append(page);
+        var fetched = new FetchedPage(page, askedMillis, epochMillis.getAsLong());
+        writer.append(fetched);
+        checkClock(fetched);
         if (!connected || !logProblem.isEmpty() || !previous.equals(sources.current())) {
             terminal.err().println("following " + sources.current());
         }
@@ -134,11 +138,18 @@ public final class BackupFollower {
         }
         connected = true;
         logProblem = "";
-        long bytes = page.entries().stream()
-                .mapToLong(entry -> entry.content().size())
-                .sum();
-        boolean isBehind = bytes >= BEHIND_BYTES;
-        return isBehind ? Duration.ZERO : bytes >= BUSY_BYTES ? BUSY_POLL : POLL;
+        return fetched.isBehind() ? Duration.ZERO : fetched.bytes() >= BUSY_BYTES ? BUSY_POLL : POLL;
+    }
+
+    private void checkClock(FetchedPage fetched) {
+        String problem = fetched.showsClockSkew()
+                ? "the clocks of this machine and of " + sources.current()
+                        + " differ, so a restore to a time may be inexact or refused"
+                : "";
+        if (!problem.isEmpty() && !problem.equals(clockProblem)) {
+            terminal.err().println("warning: " + problem);
+        }
+        clockProblem = problem;
     }
 
     private Void takeFullBackups() throws IOException, InterruptedException {
@@ -161,7 +172,12 @@ public final class BackupFollower {
                 fullProblem = report(fullProblem, "cannot take a full backup: " + failure.getMessage());
                 pause = Duration.ofMillis(Math.min(2 * pause.toMillis(), RETRY_MAX.toMillis()));
             }
-            writer.retainSince(epochMillis.getAsLong() - schedule.keep().toMillis());
+            // Both a node and this machine vouch for this time, so one clock that jumps ahead expires nothing.
+            long completeUntil = writer.catalog()
+                    .newestChain()
+                    .map(BackupCatalog.RestoreChain::completeUntilMillis)
+                    .orElse(0L);
+            writer.retainSince(completeUntil - schedule.keep().toMillis());
         }
     }
 

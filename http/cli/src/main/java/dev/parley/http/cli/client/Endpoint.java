@@ -218,13 +218,15 @@ public final class Endpoint implements SharedJson {
 
     /** Tells a disk that fails from a connection that does. */
     private static final class OnDisk extends OutputStream {
+        private final Path path;
         private final OutputStream file;
 
-        OnDisk(Path file) {
+        OnDisk(Path path) {
+            this.path = path;
             try {
-                this.file = Files.newOutputStream(file); // anew, as another node may have begun it
+                this.file = Files.newOutputStream(path); // anew, as another node may have begun it
             } catch (IOException disk) {
-                throw FileFailure.of(disk);
+                throw FileFailure.ofWrite(path, disk);
             }
         }
 
@@ -238,7 +240,7 @@ public final class Endpoint implements SharedJson {
             try {
                 file.write(content, offset, length);
             } catch (IOException disk) {
-                throw FileFailure.of(disk);
+                throw FileFailure.ofWrite(path, disk);
             }
         }
 
@@ -247,7 +249,7 @@ public final class Endpoint implements SharedJson {
             try {
                 file.close();
             } catch (IOException disk) {
-                throw FileFailure.of(disk);
+                throw FileFailure.ofWrite(path, disk);
             }
         }
     }

@@ -15,6 +15,13 @@ public final class FileFailure {
         return new CommandFailure(ExitCode.FAILED, sentence(failure));
     }
 
+    /** A failed write, such as one to a full disk, does not name its file. */
+    public static CommandFailure ofWrite(Path target, IOException failure) {
+        return failure instanceof FileSystemException
+                ? of(failure)
+                : new CommandFailure(ExitCode.FAILED, "cannot write to " + target + ": " + failure.getMessage());
+    }
+
     public static String sentence(IOException failure) {
         return switch (failure) {
             case NoSuchFileException missing -> "there is no " + missing.getFile();

@@ -38,7 +38,7 @@ public final class CommandHelp {
                     "quota",
                     "admin",
                     "cert"),
-            new Group("Copy and recover data", "backup", "restore", "recover", "import", "export"),
+            new Group("Copy and recover data", "backup", "restore", "extract", "recover", "import", "export"),
             new Group("Help", "help", "completion"));
 
     /** A heading, and the commands below it. */

@@ -19,9 +19,10 @@ record EtcdServer(Gateway gateway) {
         return JSON.objectNode().put("key", range.start()).put("range_end", range.end());
     }
 
-    long revision() {
+    /** Reads the first key of the range, because the user may have no permission for any key outside it. */
+    long revision(Range permitted) {
         ObjectNode nothing =
-                JSON.objectNode().put("key", new byte[1]).put("limit", 1).put("keys_only", true);
+                JSON.objectNode().put("key", permitted.start()).put("limit", 1).put("keys_only", true);
         return gateway.ask("/v3/kv/range", nothing.toString())
                 .at("/header/revision")
                 .asLong();

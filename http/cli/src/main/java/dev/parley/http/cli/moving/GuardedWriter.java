@@ -51,12 +51,21 @@ final class GuardedWriter {
     }
 
     private synchronized boolean isFromEtcd(long revision) {
-        long distance = revision - agreed.orElseThrow();
-        return distance <= 0 || own.get(Math.toIntExact(distance));
+        int distance = distance(revision);
+        return distance == 0 || own.get(distance);
     }
 
     private synchronized void addOwn(long revision) {
-        own.set(Math.toIntExact(Math.max(0, revision - agreed.orElseThrow())));
+        own.set(distance(revision));
+    }
+
+    private int distance(long revision) {
+        long distance = Math.max(0, revision - agreed.orElseThrow());
+        if (distance > Integer.MAX_VALUE) {
+            throw new MovingFailure(
+                    "Parley's revision has jumped, as after a restore or a recovery; run the import again", false);
+        }
+        return (int) distance;
     }
 
     private boolean isWritten(List<Change> changes) {

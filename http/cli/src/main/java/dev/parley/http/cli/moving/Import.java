@@ -41,7 +41,7 @@ public final class Import {
      * @throws MovingFailure when keys of Parley would be changed or deleted
      */
     public void requireNothingToLose(Source source) throws IOException {
-        var guarded = new GuardedWriter(target, OptionalLong.of(target.revision()));
+        var guarded = new GuardedWriter(target, OptionalLong.of(target.revision(range)));
         if (target.count(range) > 0) {
             requireSame(source);
         }
@@ -111,7 +111,7 @@ public final class Import {
      * @param over whether to stop
      */
     public SideBySide follow(Gateway etcd, BooleanSupplier over) throws IOException {
-        RunningEtcd source = new RunningEtcd(etcd);
+        RunningEtcd source = new RunningEtcd(etcd, prefix);
         try (HeldLeases leases = new HeldLeases(source, target, true);
                 Writes writes = new Writes(writer)) {
             SideBySide found = copy(source, leases, writes);
@@ -128,7 +128,7 @@ public final class Import {
     private RunningEtcd awaitAnswer(Gateway etcd, BooleanSupplier over) {
         while (true) {
             try {
-                return new RunningEtcd(etcd);
+                return new RunningEtcd(etcd, prefix);
             } catch (MovingFailure failure) {
                 if (!failure.mayPass() || over.getAsBoolean()) {
                     throw failure;
@@ -152,7 +152,7 @@ public final class Import {
                 apply(events, leases);
                 if (System.nanoTime() - reported >= REPORT_NANOS) {
                     reported = System.nanoTime();
-                    newest = Math.max(applied, source.server().revision());
+                    newest = Math.max(applied, source.server().revision(range));
                     leases.follow(prefix.isEmpty());
                     String place = "following: at revision " + applied + " of " + newest + ", " + (newest - applied)
                             + " behind";

@@ -18,12 +18,15 @@ public final class RunningEtcd implements Source {
     private static final String GIVEN_UP = "required revision has been compacted";
 
     private final EtcdServer server;
+    private final Range permitted;
     private long revision;
     private long limit = PAGE_KEYS_FIRST;
 
-    public RunningEtcd(Gateway gateway) {
+    /** @param prefix of the keys that will be read; empty for all */
+    public RunningEtcd(Gateway gateway, String prefix) {
+        this.permitted = Range.prefix(prefix);
         this.server = new EtcdServer(gateway);
-        this.revision = server.revision();
+        this.revision = server.revision(permitted);
     }
 
     EtcdServer server() {
@@ -51,7 +54,7 @@ public final class RunningEtcd implements Source {
             if (!String.valueOf(failure.getMessage()).contains(GIVEN_UP)) {
                 throw failure;
             }
-            revision = server.revision();
+            revision = server.revision(permitted);
             return server.page(range, revision, limit);
         }
     }

@@ -28,6 +28,9 @@ class FakeEtcd implements Gateway {
     /** So many transactions are taken; the next ones are not answered. */
     int transactionsLeft = Integer.MAX_VALUE;
 
+    /** A read that begins outside this range is refused. */
+    Range readable = Range.prefix("");
+
     synchronized void put(String key, String value) {
         revision++;
         put(new Item(key.getBytes(StandardCharsets.UTF_8), value.getBytes(StandardCharsets.UTF_8), 0));
@@ -101,6 +104,9 @@ class FakeEtcd implements Gateway {
     }
 
     private void range(JsonNode request, ObjectNode answer) throws IOException {
+        if (!readable.contains(request.path("key").binaryValue())) {
+            throw new MovingFailure("refused: etcdserver: permission denied", false);
+        }
         long at = request.path("revision").asLong();
         if (at > 0 && at < compacted) {
             throw new MovingFailure("refused: etcdserver: mvcc: required revision has been compacted", false);

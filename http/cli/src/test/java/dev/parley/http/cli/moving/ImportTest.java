@@ -26,7 +26,7 @@ class ImportTest {
     }
 
     private SideBySide copy(String prefix) throws IOException {
-        return importing(prefix).copy(new RunningEtcd(etcd));
+        return importing(prefix).copy(new RunningEtcd(etcd, prefix));
     }
 
     private void fill(int keys) {
@@ -58,7 +58,7 @@ class ImportTest {
         int copied = parley.items.size();
         assertTrue(copied > 500 && copied < 700, () -> copied + " keys");
         parley.transactionsLeft = Integer.MAX_VALUE;
-        importing("k").requireNothingToLose(new RunningEtcd(etcd)); // what is there is as in etcd
+        importing("k").requireNothingToLose(new RunningEtcd(etcd, "")); // what is there is as in etcd
 
         etcd.items.remove(etcd.items.firstKey()); // one that was copied
         etcd.put("k1", "changed");
@@ -70,12 +70,58 @@ class ImportTest {
     }
 
     @Test
+    void anImportThatIsInterruptedAtAnyWriteIsFinishedByTheNextRun() throws IOException {
+        fill(400);
+        etcd.leases.put(5L, 60L);
+        etcd.put(new Item(new byte[] {'l'}, new byte[0], 5));
+        int writes = 0;
+        for (boolean wasInterrupted = true; wasInterrupted; writes++) {
+            var target = new FakeEtcd();
+            target.transactionsLeft = writes;
+            try {
+                importWithoutReplacing(etcd, target, "");
+                wasInterrupted = false;
+            } catch (MovingFailure interrupted) {
+                target.transactionsLeft = Integer.MAX_VALUE;
+                importWithoutReplacing(etcd, target, "");
+            }
+            assertEquals(etcd.keys(), target.keys());
+            assertEquals(etcd.leases.keySet(), target.leases.keySet());
+        }
+        assertTrue(writes > 3, writes + " writes");
+    }
+
+    @Test
+    void aPrefixIsImportedByUsersWhoMayReadNothingElse() throws IOException {
+        FakeEtcd source = readableOnlyBelow("shop/");
+        FakeEtcd target = readableOnlyBelow("shop/");
+        source.put("other", "1");
+        source.put("shop/a", "2");
+
+        importWithoutReplacing(source, target, "shop/");
+
+        assertEquals(List.of("shop/a"), target.keys());
+    }
+
+    private static FakeEtcd readableOnlyBelow(String prefix) {
+        var server = new FakeEtcd();
+        server.readable = Range.prefix(prefix);
+        return server;
+    }
+
+    private void importWithoutReplacing(FakeEtcd source, FakeEtcd target, String prefix) throws IOException {
+        var importing = new Import(target, progress::add, prefix);
+        importing.requireNothingToLose(new RunningEtcd(source, prefix));
+        assertEquals(List.of(), importing.copy(new RunningEtcd(source, prefix)).differences());
+    }
+
+    @Test
     void keysThatWouldBeLostAreNamedAndKept() throws IOException {
         fill(10);
         parley.put("k3", "mine");
         parley.put("k33", "mine");
         String refusal = assertThrows(
-                        MovingFailure.class, () -> importing("").requireNothingToLose(new RunningEtcd(etcd)))
+                        MovingFailure.class, () -> importing("").requireNothingToLose(new RunningEtcd(etcd, "")))
                 .getMessage();
         assertTrue(refusal.startsWith("nothing was changed"), refusal);
         assertTrue(refusal.contains("2 in all: k3 differs, k33 is only in Parley"), refusal);
@@ -87,15 +133,15 @@ class ImportTest {
     void whatIsWrittenToParleyMeanwhileIsKept() throws IOException {
         fill(300);
         Import importing = importing("");
-        importing.requireNothingToLose(new RunningEtcd(etcd));
+        importing.requireNothingToLose(new RunningEtcd(etcd, ""));
         parley.put("k3", "mine");
         parley.put("new", "mine");
         List<String> different = List.of("k3 differs", "new is only in Parley");
-        assertEquals(different, importing.copy(new RunningEtcd(etcd)).differences());
+        assertEquals(different, importing.copy(new RunningEtcd(etcd, "")).differences());
         etcd.put("k1", "changed");
         etcd.put("k3", "changed");
         etcd.items.remove(etcd.items.firstKey());
-        assertEquals(different, importing.copy(new RunningEtcd(etcd)).differences());
+        assertEquals(different, importing.copy(new RunningEtcd(etcd, "")).differences());
         assertEquals("changed mine mine ", String.join(" ", values("k1", "k3", "new", "k0")));
     }
 
@@ -107,7 +153,7 @@ class ImportTest {
     void whatIsWrittenToParleyIsKeptWhileEtcdIsFollowed() throws IOException {
         fill(3);
         Import importing = importing("");
-        importing.requireNothingToLose(new RunningEtcd(etcd));
+        importing.requireNothingToLose(new RunningEtcd(etcd, ""));
         var begun = new AtomicBoolean();
         SideBySide found = importing.follow(etcd, () -> {
             if (!begun.getAndSet(true)) {
@@ -137,10 +183,10 @@ class ImportTest {
             }
         };
         Import importing = new Import(distant, progress::add, "");
-        importing.requireNothingToLose(new RunningEtcd(etcd));
-        assertThrows(MovingFailure.class, () -> importing.copy(new RunningEtcd(etcd)));
+        importing.requireNothingToLose(new RunningEtcd(etcd, ""));
+        assertThrows(MovingFailure.class, () -> importing.copy(new RunningEtcd(etcd, "")));
         etcd.put("k1", "changed");
-        SideBySide found = importing.copy(new RunningEtcd(etcd));
+        SideBySide found = importing.copy(new RunningEtcd(etcd, ""));
         assertTrue(found.isEqual(), () -> found.differences().toString());
     }
 
@@ -162,8 +208,9 @@ class ImportTest {
                 return super.ask(path, body, reader);
             }
         };
-        assertTrue(
-                new Import(slow, progress::add, "").copy(new RunningEtcd(etcd)).isEqual());
+        assertTrue(new Import(slow, progress::add, "")
+                .copy(new RunningEtcd(etcd, ""))
+                .isEqual());
     }
 
     private static boolean awaits(CountDownLatch latch) {
@@ -191,7 +238,7 @@ class ImportTest {
         for (int i = 0; i < 1_000; i++) {
             compacting.put("k" + i, "v");
         }
-        assertTrue(importing("").copy(new RunningEtcd(compacting)).isEqual());
+        assertTrue(importing("").copy(new RunningEtcd(compacting, "")).isEqual());
         assertEquals("changed", parley.value("k0"));
         assertEquals(1_000, parley.items.size());
     }
@@ -208,7 +255,7 @@ class ImportTest {
                 }
             }
         };
-        SideBySide found = new Import(forgetful, progress::add, "").copy(new RunningEtcd(etcd));
+        SideBySide found = new Import(forgetful, progress::add, "").copy(new RunningEtcd(etcd, ""));
         assertFalse(found.isEqual());
         assertEquals(List.of("k1 is missing in Parley"), found.differences());
     }

@@ -60,8 +60,17 @@ public final class NodeDirectory implements AutoCloseable {
         this.lockFile = lockFile;
     }
 
-    /** Makes it when it is not there. @throws StartFailure when another process has it, or it cannot be written */
+    /**
+     * Creates the directory if it does not exist.
+     *
+     * @throws StartFailure if another process has it, it cannot be written, or an {@link OfflineTool} was interrupted in it
+     */
     public static NodeDirectory open(Path path) {
+        return open(path, Set.of());
+    }
+
+    /** @param resumed the tools whose unfinished work the caller can continue */
+    static NodeDirectory open(Path path, Set<OfflineTool> resumed) {
         try {
             DurableDirectories.create(path);
             boolean continued = Files.exists(path.resolve("identity"));
@@ -72,6 +81,11 @@ public final class NodeDirectory implements AutoCloseable {
                 lockFile.close();
                 throw new StartFailure("the data directory " + path + " is in use" + holder
                         + "; stop that one, or choose another with --data");
+            }
+            Optional<OfflineTool> unfinished = OfflineTool.unfinishedIn(path);
+            if (unfinished.isPresent() && !resumed.contains(unfinished.get())) {
+                lockFile.close();
+                throw new StartFailure(unfinished.get().remedy(path));
             }
             lockFile.truncate(0)
                     .write(bytes(Long.toString(ProcessHandle.current().pid())), 0);

@@ -5,21 +5,22 @@ import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.backup.Restore;
+import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.backup.continuous.LogReplay;
 import dev.parley.store.chat.ChatHistory;
-import dev.parley.store.proof.RevisionGap;
-import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableVerification;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -40,68 +41,72 @@ public final class OfflineMaintenance {
 
     // -- restore ----------------------------------------------------------------------------------------------------
 
-    /** @param revision the newest one of the state in the directory */
-    public record Restored(String cluster, UUID log, Archive.Contents contents, long revision, boolean hasTokens) {
+    /**
+     * @param data must be empty, not exist, or hold an unfinished restore
+     * @param cluster the new cluster's id; if empty, the id is derived from the old one
+     * @param isCopy whether the new cluster must call no hook and start no process
+     */
+    public record Target(Path data, Optional<String> cluster, RevisionFloor floor, boolean isCopy) {}
+
+    public record Restored(String cluster, Archive.Contents contents, Restore.Summary summary) {
         /** A token's hash includes the cluster's id, so a cluster with another id refuses the tokens of the backup. */
         public boolean invalidatesTokens() {
-            return hasTokens && !cluster.equals(contents.cluster());
-        }
-
-        /** The revision of the old cluster whose state was restored. */
-        public long sourceRevision() {
-            return revision - RevisionGap.SIZE;
+            return summary.hasTokens() && !cluster.equals(contents.cluster());
         }
     }
 
     /**
      * Makes an archive the first node of a new cluster.
      *
-     * @param data must be empty or not there
-     * @param cluster the new cluster's id; empty: one is made up from the old
-     * @throws StartFailure when it cannot be done; nothing was written then, unless the disk failed
+     * @throws StartFailure when it cannot be done; nothing was written then, unless the message says that the restore is unfinished
      */
-    public Restored restore(ArchiveFile archive, Path data, Optional<String> cluster) {
-        return restore(archive, extracted -> {}, data, cluster);
+    public Restored restore(ArchiveFile archive, Target target) {
+        return restore(archive, extracted -> {}, target);
     }
 
     /** As the other, for a point in a continuous backup. */
-    public Restored restore(LogReplay replay, Path data, Optional<String> cluster) {
-        return restore(replay.base(), extracted -> replay.applyTo(extracted, ambient.nanos()), data, cluster);
+    public Restored restore(LogReplay replay, Target target) {
+        return restore(replay.base(), extracted -> replay.applyTo(extracted, ambient.nanos()), target);
     }
 
-    private Restored restore(ArchiveFile archive, Consumer<Path> replay, Path data, Optional<String> cluster) {
+    private Restored restore(ArchiveFile archive, Consumer<Path> replay, Target target) {
+        Path data = target.data();
         requireUnused(data);
         var contents = verified(archive);
-        var log = ambient.ids().get();
-        var name = cluster.orElseGet(() -> anotherThan(contents.cluster()));
-        try (NodeDirectory directory = NodeDirectory.open(data)) {
-            NodeIdentity identity = directory.identity();
-            identity.cluster(Optional.of(name), name);
-            // Before the tables: without it they would be taken for those of a log that is gone.
-            new UnfoundedLog(log, false).writeTo(identity);
-            return switch (Restore.into(
-                    archive, directory.tables(), ambient.ids().get(), log, replay)) {
-                case Restore.Result.Restored(var read, Position position, boolean hasTokens) ->
-                    new Restored(name, log, read, position.revision(), hasTokens);
-                case Restore.Result.Refused(var damage) ->
-                    throw new StartFailure(archive + " changed while it was read: " + damage);
-            };
-        } catch (StoreFailure failure) {
-            throw refusal(failure);
+        var restore = new Restore(ambient.ids().get(), ambient.ids().get(), target.floor(), target.isCopy());
+        var name = target.cluster().orElseGet(() -> anotherThan(contents.cluster()));
+        try (NodeDirectory directory = NodeDirectory.open(data, Set.of(OfflineTool.RESTORE))) {
+            // Another process may have used the directory while the archive was being verified.
+            requireUnused(data);
+            OfflineTool.RESTORE.begin(directory);
+            OfflineTables.delete(directory.tables());
+            directory.identity().adoptCluster(name);
+            new UnfoundedLog(restore.log(), false).writeTo(directory.identity());
+            Restore.Summary summary = restore.write(archive, directory.tables(), replay);
+            OfflineTool.RESTORE.finish(directory);
+            return new Restored(name, contents, summary);
+        } catch (IOException | UncheckedIOException | StoreFailure failure) {
+            throw OfflineTool.RESTORE.failure(data, failure);
         }
     }
 
+    /** A restore that was killed before it could mark the directory has left at most the lock file and an empty directory. */
     private static void requireUnused(Path data) {
-        if (!Files.exists(data)) {
-            return;
+        if (!OfflineTool.RESTORE.isUnfinishedIn(data)
+                && !(holdsOnly(data, "lock", "identity", "lost+found") && holdsOnly(data.resolve("identity")))) {
+            throw new StartFailure(
+                    data + " is in use: a backup is restored only into an empty directory; nothing was written");
         }
-        try (Stream<Path> files = Files.list(data)) {
-            if (files.findAny().isPresent()) {
-                throw new StartFailure(
-                        data + " is in use: a backup is restored only into an empty directory; nothing was written");
-            }
+    }
+
+    private static boolean holdsOnly(Path directory, String... names) {
+        if (!Files.exists(directory)) {
+            return true;
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.allMatch(file -> Stream.of(names).anyMatch(file::endsWith));
         } catch (IOException failure) {
-            throw new StartFailure(data + " cannot be used (" + failure + ")", failure);
+            throw new StartFailure(directory + " cannot be used (" + failure + ")", failure);
         }
     }
 
@@ -143,7 +148,7 @@ public final class OfflineMaintenance {
         }
     }
 
-    private static void requireBackup(ArchiveFile file) {
+    static void requireBackup(ArchiveFile file) {
         if (!file.isArchive()) {
             throw new StartFailure(file + " is no backup");
         }
@@ -165,6 +170,9 @@ public final class OfflineMaintenance {
     }
 
     private static Verified directory(Path path) {
+        OfflineTool.unfinishedIn(path).ifPresent(tool -> {
+            throw new StartFailure(tool.remedy(path));
+        });
         boolean ofNode = Files.isDirectory(path.resolve("tables"));
         var report = TableVerification.of(ofNode ? path.resolve("tables") : path);
         List<String> findings = new ArrayList<>();

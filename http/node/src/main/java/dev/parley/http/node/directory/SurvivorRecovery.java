@@ -1,24 +1,26 @@
 package dev.parley.http.node.directory;
 
-import dev.parley.coordination.zookeeper.log.StoredLog;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.OfflineTables;
+import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.data.StateMap;
-import dev.parley.store.replica.Applier;
+import dev.parley.store.proof.RevisionGap;
+import dev.parley.store.state.RevisionJump;
 import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.TableMigration;
-import dev.parley.store.table.TableStore;
-import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.LogWriters;
 import dev.parley.store.view.Members;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -26,97 +28,100 @@ import java.util.UUID;
  *
  * <p>The tables lag behind the log, so the entries in the node's own ZooKeeper directory are applied first. The newest of them may never
  * have been committed. Applying those is safe: no client was told that they failed. The tables are then bound to a new log, whose id
- * keeps nodes with the old history out. After a crash at any point, the recovery can be run again.
+ * keeps nodes with the old history out, and the revision jumps above all that the lost nodes may have used. After a crash, the node refuses
+ * to start until the recovery has been run again, see {@link OfflineTool}.
  */
 public final class SurvivorRecovery {
 
-    private final NodeDirectory directory;
-    private final NodeEnvironment environment;
+    /** Appears in the history as the node that made the first revision after the recovery. */
+    private static final String AUTHOR = "recover";
 
-    private SurvivorRecovery(NodeDirectory directory, NodeEnvironment environment) {
-        this.directory = directory;
-        this.environment = environment;
-    }
+    private SurvivorRecovery() {}
 
     /**
      * @param former the log that is given up
+     * @param revision the last revision that was kept of the old history
      * @param replayedEntries how many entries only ZooKeeper's directory had; empty if it has no copy of the log
      */
-    public record Recovered(UUID former, UUID log, long appliedIndex, long revision, OptionalLong replayedEntries) {}
+    public record Recovered(
+            UUID former,
+            UUID log,
+            long appliedIndex,
+            long revision,
+            RevisionFloor.Jump jump,
+            Optional<Integer> replayedEntries) {}
+
+    /** Recovers with the environment's clock as the only bound for the lost revisions. */
+    public static Recovered run(Path data, NodeEnvironment environment) {
+        return run(data, new RevisionFloor(0, environment.epochMillis().getAsLong()), environment);
+    }
 
     /** @throws StartFailure if the node runs, has no tables that follow a log, or holds entries that cannot be applied */
-    public static Recovered run(Path data, NodeEnvironment environment) {
+    public static Recovered run(Path data, RevisionFloor floor, NodeEnvironment environment) {
         if (!Files.isDirectory(data.resolve("identity"))) {
             throw new StartFailure(data + " is not the data directory of a node");
         }
-        try (NodeDirectory directory = NodeDirectory.open(data)) {
-            return new SurvivorRecovery(directory, environment).run();
-        } catch (StoreFailure failure) {
-            throw new StartFailure(String.valueOf(failure.getMessage()), failure);
+        try (NodeDirectory directory = NodeDirectory.open(data, Set.of(OfflineTool.RECOVER))) {
+            return recover(directory, floor, environment);
+        } catch (IOException | UncheckedIOException | StoreFailure failure) {
+            throw OfflineTool.RECOVER.failure(data, failure);
         }
     }
 
-    private Recovered run() {
-        Checkpoint.Description before = TableMigration.inspect(directory.tables());
-        UUID former = before.log()
-                .orElseThrow(() -> new StartFailure("the tables in " + directory.tables() + " follow no log yet"));
-        OptionalLong replayed =
-                storedLog(former).stream().mapToLong(this::replay).findFirst();
+    private static Recovered recover(NodeDirectory directory, RevisionFloor floor, NodeEnvironment environment)
+            throws IOException {
+        Path tables = directory.tables();
+        if (!Files.isDirectory(tables)) {
+            throw new StartFailure("there are no tables in " + directory.path() + "; recover another node");
+        }
+        // Whatever can refuse the recovery comes before the marker, so that a refused node can start as before.
+        Checkpoint.Description before = TableMigration.inspect(tables);
+        UUID former =
+                before.log().orElseThrow(() -> new StartFailure("the tables in " + tables + " follow no log yet"));
+        Optional<UnappliedEntries> unapplied = UnappliedEntries.read(directory.zookeeper(), before);
+
+        OfflineTool.RECOVER.begin(directory);
+        unapplied.ifPresent(entries -> entries.applyTo(tables, environment.nanos()));
         UUID log = environment.ids().get();
-        NodeIdentity identity = directory.identity();
-        identity.rememberFormerLog(former.toString());
-        // The tables first: with the note alone they would be taken for a restore that was not finished.
-        Position position =
-                TableMigration.toCluster(directory.tables(), before.store(), log, SurvivorRecovery::removeMembers);
-        new UnfoundedLog(log, true).writeTo(identity);
-        return new Recovered(former, log, position.applied().value(), position.revision(), replayed);
+        Recovered recovered = OfflineTables.read(
+                tables,
+                state -> new Recovered(
+                        former,
+                        log,
+                        state.position().applied().value(),
+                        lastKeptRevision(state),
+                        floor.jumpFrom(state),
+                        unapplied.map(found -> found.entries().size())));
+        // Once the tables follow the new log, a second attempt could no longer find out which log they followed.
+        directory.identity().rememberFormerLog(former.toString());
+        TableMigration.toCluster(tables, before.store(), log, state -> {
+            removeMembers(state);
+            RevisionJump.commit(state, recovered.jump().to(), AUTHOR, unchanged -> List.of());
+            return recovered.jump().to();
+        });
+        new UnfoundedLog(log, true).writeTo(directory.identity());
+        OfflineTool.RECOVER.finish(directory);
+        return recovered;
     }
 
-    private Optional<StoredLog> storedLog(UUID log) {
-        try {
-            return StoredLog.in(directory.zookeeper(), log);
-        } catch (IOException damaged) {
-            throw refusal("ZooKeeper's log cannot be read (" + damaged.getMessage()
-                    + "), and may hold writes that the tables lack");
+    /** Looks past the jumps of earlier attempts that no node has started from, because operators tell by this revision what was lost. */
+    private static long lastKeptRevision(StateView state) {
+        long revision = state.position().revision();
+        while (state.position().stamp() == Position.START.stamp()
+                && state.revision(revision)
+                        .filter(record -> record.node().equals(AUTHOR))
+                        .isPresent()) {
+            revision =
+                    RevisionGap.at(state, revision - 1).map(RevisionGap::before).orElse(revision - 1);
         }
-    }
-
-    /** Returns how many entries it has applied. */
-    private long replay(StoredLog log) {
-        try (TableStore store = OfflineTables.open(directory.tables())) {
-            Position start = store.position();
-            long applied = start.applied().value();
-            // A server that was cut off can hold entries that the ensemble replaced, and the tables then have the right
-            // ones.
-            if (log.entry(applied).filter(last -> last.stamp() != start.stamp()).isPresent()) {
-                return 0;
-            }
-            var applier = new Applier(store, Applier.Machine.real());
-            for (long index = applied + 1; index <= log.lastIndex(); index++) {
-                var entry = log.entry(index);
-                if (entry.isEmpty()) {
-                    throw refusal("ZooKeeper's log ends at entry " + log.lastIndex() + " but lacks entry " + index
-                            + ", so " + (log.lastIndex() - index + 1) + " entries would be lost");
-                }
-                OfflineTables.apply(applier, entry.get());
-                store.maintain(environment.nanos().getAsLong());
-            }
-            OfflineTables.flush(store, environment.nanos());
-            return store.position().applied().value() - applied;
-        }
-    }
-
-    private StartFailure refusal(String reason) {
-        return new StartFailure(reason + "; recover another node, or move " + directory.zookeeper()
-                + " away to continue with the tables alone");
+        return revision;
     }
 
     /** The log is only trimmed when a majority of the members has stored it. This node registers again when it starts. */
-    private static long removeMembers(StateMap state) {
+    private static void removeMembers(StateMap state) {
         for (Members.Member member : Members.all(state)) {
             Members.remove(state, member.node());
             LogWriters.closeAllOf(state, member.node());
         }
-        return ClusterState.revision(state);
     }
 }

@@ -1,0 +1,37 @@
+package dev.parley.http.cli.backup;
+
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.store.backup.RevisionFloor;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The flag {@code --above} of {@code restore} and {@code recover}. */
+public final class AboveOption {
+
+    @Option(
+            names = "--above",
+            paramLabel = "<revision>",
+            description =
+                    "The highest revision or fencing token that a client may have seen. The cluster continues above it, even if"
+                            + " this machine's clock is wrong.")
+    long above;
+
+    public RevisionFloor floor(NodeEnvironment environment) {
+        try {
+            return new RevisionFloor(above, environment.epochMillis().getAsLong());
+        } catch (IllegalArgumentException outOfRange) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(outOfRange.getMessage()));
+        }
+    }
+
+    public static Optional<String> warning(RevisionFloor.Jump jump) {
+        return jump.mayRepeat()
+                ? Optional.of(
+                        "this machine's clock is behind the data, so revisions and fencing tokens may repeat those of an earlier"
+                                + " restore or recovery; if a client may have seen revision " + jump.to()
+                                + " or a higher one, repeat the command with a correct clock or with --above")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,162 @@
+package dev.parley.http.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.FileFailure;
+import dev.parley.http.cli.console.KeyFile;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.PrintingCommand;
+import dev.parley.http.node.directory.ScratchTables;
+import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.continuous.BackupDirectory;
+import dev.parley.store.backup.continuous.BackupRefusal;
+import dev.parley.store.backup.continuous.LogReplay;
+import dev.parley.store.backup.continuous.RecoveryPoint;
+import dev.parley.store.data.MapView;
+import dev.parley.store.proof.RevisionGap;
+import dev.parley.store.storage.StoreFailure;
+import dev.parley.store.view.ClusterState;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley extract}: prints a part of a backup, so that the part can be loaded into a running cluster. */
+@Command(
+        name = "extract",
+        description =
+                "Prints the keys or the configuration below a prefix from a backup or from a stopped node's data directory, for"
+                        + " parley kv load or parley config apply. Starts no node. The output is complete only if the exit code is 0.")
+public final class ExtractCommand extends PrintingCommand {
+
+    @Parameters(paramLabel = "<archive|directory>")
+    Path source = Path.of("");
+
+    @Option(names = "--prefix", paramLabel = "<prefix>", description = "Default: everything.")
+    String prefix = "";
+
+    @Option(
+            names = "--config",
+            description = "Prints the configuration instead of the keys, as JSON for config apply --to <prefix>.")
+    boolean isConfig;
+
+    @Option(
+            names = "--changed-after",
+            paramLabel = "<revision>",
+            description = "Prints only what was written or deleted after this revision.")
+    long changedAfter;
+
+    @Mixin
+    RecoveryPointOptions moment = new RecoveryPointOptions();
+
+    @Mixin
+    KeyFile key = new KeyFile();
+
+    public ExtractCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        RecoveryPoint point = moment.point();
+        if (changedAfter < 0) {
+            throw new CommandFailure(ExitCode.USAGE, "--changed-after must be a revision, was " + changedAfter);
+        }
+        if (!Files.exists(source)) {
+            throw new CommandFailure(ExitCode.FAILED, "there is no " + source);
+        }
+        Path temporary = Path.of(terminal.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+        try (var tables = new ScratchTables(temporary, NodeEnvironment.real().nanos())) {
+            load(tables, point);
+            long revision = tables.read(state -> print(state, point));
+            note("extracted revision " + revision);
+        } catch (BackupRefusal | StoreFailure | StartFailure refusal) {
+            String cause = refusal.getCause() instanceof IOException disk
+                    ? " (" + FileFailure.sentence(disk) + "; the data is unpacked in " + temporary + ")"
+                    : "";
+            throw new CommandFailure(
+                    ExitCode.FAILED, "cannot extract from " + source + ": " + refusal.getMessage() + cause);
+        } catch (IOException failure) {
+            throw FileFailure.ofWrite(temporary, failure);
+        }
+    }
+
+    private void load(ScratchTables tables, RecoveryPoint point) throws IOException {
+        if (BackupDirectory.isAt(source)) {
+            LogReplay replay = BackupDirectory.open(source, key.key()).replayTo(point);
+            replay.bypassed().forEach(damage -> note(damage + "; using an older full backup"));
+            tables.load(replay);
+        } else if (point instanceof RecoveryPoint.ByTime) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--to-time needs the directory of a continuous backup; use --to-revision");
+        } else if (Files.isDirectory(source)) {
+            tables.loadDirectory(source);
+        } else {
+            tables.load(key.of(source));
+        }
+    }
+
+    /** Returns the revision that was printed. */
+    private long print(MapView state, RecoveryPoint point) {
+        long revision = revisionOf(state, point);
+        var extract = new StateExtract(state, isConfig ? configPrefix() : prefix, revision, changedAfter);
+        Consumer<String> warnings = warning -> note("warning: " + warning);
+        if (isConfig) {
+            ObjectNode tree = extract.configuration(warnings);
+            requireFound(!tree.isEmpty(), "configuration", extract);
+            terminal.out().println(form.isJson() ? tree.toString() : tree.toPrettyString());
+        } else {
+            long lines = extract.writeKeys(
+                    chunk -> terminal.out().print(new String(chunk, StandardCharsets.UTF_8)), warnings);
+            requireFound(lines > 0, "keys", extract);
+        }
+        return revision;
+    }
+
+    private long revisionOf(MapView state, RecoveryPoint point) {
+        long newest = ClusterState.revision(state);
+        long revision = point instanceof RecoveryPoint.ByRevision(long wanted) ? wanted : newest;
+        long oldest = ClusterState.compactionRevision(state);
+        if (revision < oldest || revision > newest) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    source + " holds revisions " + oldest + " to " + newest + ", and not revision " + revision);
+        }
+        if (RevisionGap.at(state, revision).isPresent()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "a restore or a recovery has skipped revision " + revision + " in " + source);
+        }
+        return revision;
+    }
+
+    /** The prefix as {@code config apply --to} understands it. */
+    private String configPrefix() {
+        if (prefix.isEmpty() || prefix.equals("/")) {
+            return "";
+        }
+        return prefix.endsWith("/") ? prefix : prefix + "/";
+    }
+
+    /** An empty result usually means a mistyped prefix, or a moment after the delete. */
+    private void requireFound(boolean isFound, String what, StateExtract extract) {
+        if (!isFound && changedAfter == 0 && !extract.prefix().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    source + " has no " + what + " below " + extract.prefix() + " at revision " + extract.revision());
+        }
+    }
+
+    /** With JSON output, standard error is reserved for a problem. */
+    private void note(String line) {
+        if (!form.isJson()) {
+            terminal.err().println(line);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package dev.parley.http.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import dev.parley.http.api.kv.BulkLine;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LeaseId;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.Version;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.ConfigEntry;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * The keys or the configuration below a prefix at one revision, in the forms that {@code kv load} and {@code config apply} read.
+ *
+ * @param changedAfter leaves out what has not changed since this revision; 0 leaves out nothing
+ */
+record StateExtract(MapView state, String prefix, long revision, long changedAfter) {
+
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    /** Returns the number of lines. */
+    long writeKeys(Consumer<byte[]> out, Consumer<String> warnings) {
+        var json = new JsonWriter(CHUNK_BYTES);
+        var lines = new AtomicLong();
+        var leased = new AtomicLong();
+        Runnable endLine = () -> {
+            lines.incrementAndGet();
+            if (json.size() >= CHUNK_BYTES) {
+                out.accept(json.toBytes());
+                json.clear();
+            }
+        };
+        forEachWritten(Keyspace.KV, (key, version) -> {
+            BulkLine.write(json, key, version, false);
+            leased.addAndGet(version.lease() == LeaseId.NONE ? 0 : 1);
+            endLine.run();
+        });
+        forEachDeleted(Keyspace.KV, warnings, key -> {
+            BulkLine.writeDelete(json, key);
+            endLine.run();
+        });
+        if (json.size() > 0) {
+            out.accept(json.toBytes());
+        }
+        if (leased.get() > 0) {
+            warnings.accept(leased + " of the keys had a lease, and will not expire after a load");
+        }
+        return lines.get();
+    }
+
+    /** Returns a tree whose paths are relative to the prefix. Values keep their stored text. */
+    ObjectNode configuration(Consumer<String> warnings) {
+        ObjectNode root = Endpoint.JSON.createObjectNode();
+        forEachWritten(Keyspace.CONFIG, (path, version) -> {
+            String relative = path.toString().substring(prefix.length());
+            List<String> keys = PropertyNames.keys(relative);
+            ObjectNode parent = root;
+            for (String key : keys.subList(0, keys.size() - 1)) {
+                parent = parent.withObjectProperty(key);
+            }
+            String value = ConfigEntry.of(version).json().utf8().strip();
+            parent.putRawValue(keys.getLast(), new RawValue(value));
+
+            String applied = keys.stream().map(PropertyNames::escape).collect(Collectors.joining("/"));
+            if (!applied.equals(relative)) {
+                warnings.accept("config apply will store " + path + " as " + prefix + applied);
+            }
+            if (value.startsWith("{") && value.contains(":")) {
+                warnings.accept(path
+                        + " is an object; unless that entry still exists, config apply stores each member as an entry");
+            }
+        });
+        forEachDeleted(
+                Keyspace.CONFIG, warnings, path -> warnings.accept(path + " was deleted, which a file cannot express"));
+        return root;
+    }
+
+    private void forEachWritten(Keyspace keyspace, BiConsumer<Key, Version.Live> action) {
+        state.scan(keyspace, range(), revision, false, (key, version) -> {
+            if (version.modRevision() > changedAfter) {
+                action.accept(key, version);
+            }
+            return true;
+        });
+    }
+
+    private void forEachDeleted(Keyspace keyspace, Consumer<String> warnings, Consumer<Key> action) {
+        if (changedAfter == 0 || changedAfter >= revision) {
+            return;
+        }
+        long compacted = ClusterState.compactionRevision(state);
+        if (changedAfter < compacted) {
+            warnings.accept(
+                    "deletes up to revision " + compacted + " are missing, because that history has been compacted");
+        }
+        state.scan(keyspace, range(), Math.max(changedAfter, compacted), false, (key, version) -> {
+            if (state.liveAt(keyspace, key, revision).isEmpty()) {
+                action.accept(key);
+            }
+            return true;
+        });
+    }
+
+    private KeyRange range() {
+        return KeyRange.prefix(Bytes.utf8(prefix));
+    }
+}
