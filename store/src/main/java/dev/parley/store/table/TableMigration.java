@@ -32,9 +32,7 @@ public final class TableMigration {
      */
     public static Checkpoint.Description inspect(Path directory) {
         try (Disk disk = FileDisk.open(directory)) {
-            Catalog catalog = Catalog.open(disk, () -> new UUID(0, 0));
-            catalog.verify();
-            return Checkpoint.describe(catalog.manifest());
+            return Checkpoint.describe(Catalog.open(disk, () -> new UUID(0, 0)).manifest());
         }
     }
 

@@ -43,8 +43,7 @@ public final class ScratchTables implements AutoCloseable {
         TableMigration.copy(isOfNode ? directory.resolve("tables") : directory, tables);
         Path zookeeper = directory.resolve("zookeeper");
         if (Files.isDirectory(zookeeper)) {
-            UnappliedEntries.read(zookeeper, TableMigration.inspect(tables))
-                    .ifPresent(entries -> entries.applyTo(tables, nanos));
+            UnappliedEntries.read(zookeeper, tables).ifPresent(entries -> entries.applyTo(tables, nanos));
         }
     }
 

@@ -78,7 +78,7 @@ public final class SurvivorRecovery {
         Checkpoint.Description before = TableMigration.inspect(tables);
         UUID former =
                 before.log().orElseThrow(() -> new StartFailure("the tables in " + tables + " follow no log yet"));
-        Optional<UnappliedEntries> unapplied = UnappliedEntries.read(directory.zookeeper(), before);
+        Optional<UnappliedEntries> unapplied = UnappliedEntries.read(directory.zookeeper(), tables);
 
         OfflineTool.RECOVER.begin(directory);
         unapplied.ifPresent(entries -> entries.applyTo(tables, environment.nanos()));

@@ -4,14 +4,15 @@ import dev.parley.coordination.zookeeper.log.StoredLog;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.log.LogEvent.StoredEntry;
+import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.replica.Applier;
 import dev.parley.store.storage.StateStore.Position;
-import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
@@ -23,13 +24,14 @@ record UnappliedEntries(List<StoredEntry> entries) {
      *
      * @throws StartFailure if the log is damaged or has a gap
      */
-    static Optional<UnappliedEntries> read(Path zookeeper, Checkpoint.Description tables) {
-        if (tables.log().isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return StoredLog.in(zookeeper, tables.log().get())
-                    .map(log -> new UnappliedEntries(after(tables.position(), log, zookeeper)));
+    static Optional<UnappliedEntries> read(Path zookeeper, Path tables) {
+        try (TableStore store = OfflineTables.open(tables)) {
+            Optional<UUID> followed = store.log();
+            if (followed.isEmpty()) {
+                return Optional.empty();
+            }
+            return StoredLog.in(zookeeper, followed.get())
+                    .map(log -> new UnappliedEntries(after(store, log, zookeeper)));
         } catch (IOException damaged) {
             throw refusal(
                     zookeeper,
@@ -38,10 +40,14 @@ record UnappliedEntries(List<StoredEntry> entries) {
         }
     }
 
-    private static List<StoredEntry> after(Position start, StoredLog log, Path zookeeper) {
+    private static List<StoredEntry> after(TableStore store, StoredLog log, Path zookeeper) {
+        Position start = store.position();
+        HistoryChain history = HistoryChain.read(store.map());
         long applied = start.applied().value();
         // A server that was cut off can hold entries that the ensemble replaced. The tables then have the right ones.
-        if (log.entry(applied).filter(last -> last.stamp() != start.stamp()).isPresent()) {
+        if (log.entry(applied)
+                .filter(last -> last.stamp() != start.stamp() || !history.endsWith(last.content()))
+                .isPresent()) {
             return List.of();
         }
         return LongStream.rangeClosed(applied + 1, log.lastIndex())
