@@ -144,6 +144,12 @@
   # A path, PARLEY_CONFIG_KEY_FILE
   #key-file:
 
+#spring:
+  # Whether /spring answers from this node's own replica while the node cannot reach a majority, so that
+  # services can start during an outage. Such a response may lack the latest changes.
+  # True or false, PARLEY_SPRING_STALE_READS
+  #stale-reads: false
+
 #audit:
   # Which requests are written to <data>/audit/audit.log: changes of rights, configuration, processes, hooks and
   # members; all writes; or all. Refused ones always are. Without it: changes, and nothing while the cluster has

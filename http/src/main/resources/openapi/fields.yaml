@@ -247,6 +247,7 @@ schemas:
   ConfigChanged:
     effect: What the change of a dry run would mean for applications
     path: The path, if the request changed one entry
+    secrets: The changed paths whose new values contain secrets
     value: The new JSON value
     revision: The revision that committed the change
     applied: The members that are known to have applied the change, by name
@@ -380,7 +381,21 @@ schemas:
     propertySources: The layers, highest precedence first
   PlainSecret:
     layer: The layer in which the secret may be opened, such as orders/prod/
-    value: The secret in plain text
+    value: The secret in plain text; give either value or sealed
+    sealed: A sealed text of this layer, to be sealed again with the current key
+  SecretEntry:
+    path: The path of the entry
+    staged: True if the value belongs to an unfinished roll-out
+    keys: The ids of the keys that the entry's secrets need
+    problem: Why this node cannot open the entry
+  SecretList:
+    keys: The ids of this node's keys, starting with the key that seals
+    items: The entries that contain secrets
+  SecretSummary:
+    stored: How many entries contain secrets
+    unopenable: How many of those entries this node cannot open
+    keys: The ids of the keys that the secrets need
+    missing_keys: The ids of the needed keys that this node lacks
   SealedSecret:
     sealed: The encrypted secret, to be stored as a configuration value
   Release:
@@ -659,6 +674,7 @@ schemas:
   Health:
     status: healthy, degraded if a member is not ready or a voter is down, or critical if this node cannot write
     nodes: The members as this node sees them
+    secrets: Present if secrets are stored; one that this node cannot open makes the status degraded
     voters: The voters of the embedded ensemble
     last_check: When this view was taken
   MemberList:

@@ -117,12 +117,16 @@ configuration:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
     {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+  GET /spring/<file>:
+    {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders-prod.yml, query: [resolvePlaceholders], headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
-    {id: getSpringEnvironment, does: Read an application's layers as a Spring Cloud Config client does, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency], 200: SpringEnvironment, 304: none}
+    {id: getSpringEnvironment, does: Read an application's layers as a Spring Cloud Config client does, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: SpringEnvironment, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>/<label>:
-    {id: getLabelledSpringEnvironment, does: Read an application's layers with the label main or master, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod/main, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency], 200: SpringEnvironment, 304: none}
+    {id: getLabelledSpringEnvironment, does: Read an application's layers with the label main or master, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod/main, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: SpringEnvironment, 304: none}
   POST /v1/config-seals:
     {id: sealSecret, does: Seal a secret for a layer without storing it, needs: "The request needs `write config` on the whole layer.", query: [timeout], body: PlainSecret, example: {layer: orders/prod/, value: hunter2}, 200: SealedSecret}
+  GET /v1/config-secrets:
+    {id: listSecrets, does: List the stored secrets and the keys that they need, ask: "/v1/config-secrets?prefix=orders/", query: [prefix, read], 200: SecretList}
   GET /v1/config-proposals/<id>:
     {id: getConfigProposal, does: Show a proposal and its votes, ask: /v1/config-proposals/1, query: [read], 200: Proposal}
   POST /v1/config-releases:
@@ -148,7 +152,7 @@ configuration:
   GET /v1/config-acks:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
-    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, unseal], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
   GET /v1/config-instances/<application>:
     {id: listInstances, does: List the instances of an application, needs: "The request needs `read config` on the application's layer of each profile that it names, or else on all of its layers.", ask: "/v1/config-instances/orders?profiles=prod", query: [profiles, page, read], 200: InstancePage}
   GET /v1/config-trials:
@@ -267,6 +271,8 @@ cluster:
     {id: getMember, does: Show a member, ask: /v1/members/n1, query: [read], 200: Member}
   GET /v1/load:
     {id: getLoad, does: Show the load of this node in the last hour, 200: Load}
+  GET /v1/members/<id>/health:
+    {id: getMemberHealth, does: Show the health that a member reports, ask: /v1/members/n1/health, 200: Health}
   GET /v1/members/<id>/load:
     {id: getMemberLoad, does: Show the load of a member, ask: /v1/members/n1/load, 200: Load}
   GET /v1/leader:

@@ -21,7 +21,7 @@ lists:
   read: [consistency, min_revision, timeout]
   range: [prefix, start, end]
   page: [limit, after]
-  change: [quorum, applied, timeout]
+  change: [quorum, applied, timeout, unseal]
   audit: [user, text, refused, until, before, limit]
 
 parameters:
@@ -69,6 +69,7 @@ parameters:
   revision: [integer, "Read the state as of this revision"]
   room: [text, The room to enter]
   scope: [text, "all (default), or local for the members that joined through this node"]
+  resolvePlaceholders: [boolean, "With false, leave references to other properties unresolved"]
   secrets: [text, "sealed (default), or open to get secrets as plain text"]
   start: [text, "The start of the range, inclusive"]
   state: [text, "Return only processes in this state"]
@@ -78,6 +79,7 @@ parameters:
   timeout: [duration, "How long the request may wait, up to 60s (default 5s)"]
   to: [integer, "The revision to end at"]
   ttl: [duration, "The time to live"]
+  unseal: [boolean, "Allow plain text to replace a secret"]
   until: [time, "Return only entries up to this time"]
   user: [text, The name of a user]
   wait: [duration, "How long a long poll waits, 0s to 5m (default 30s)"]
@@ -176,7 +178,7 @@ schemas:
   ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer}
   ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text]}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (effect): ChangeEffect, (paths): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
+  ConfigChanged: {(path): text, (effect): ChangeEffect, (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
@@ -201,8 +203,11 @@ schemas:
   ApplicationList: {revision: integer, applications: [Application], (filtered): boolean}
   SpringPropertySource: {name: text, source: ConfigValues}
   SpringEnvironment: {name: text, profiles: [text], label: text or null, version: text, state: text or null, propertySources: [SpringPropertySource]}
-  PlainSecret: {layer: text, value: text}
+  PlainSecret: {layer: text, (value): text, (sealed): text}
   SealedSecret: {sealed: text}
+  SecretEntry: {path: text, mod_revision: integer, staged: boolean, keys: [text], (problem): text}
+  SecretList: {revision: integer, keys: [text], items: [SecretEntry]}
+  SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince}
   Rollback: {(path): text, (prefix): text, revision: integer, (comment): text}
   ConfigDifference: {path: text, type: text, (from): json, (to): json}
@@ -268,7 +273,7 @@ schemas:
   Components: {status: text, expected: [text], ready: [text], missing: [text], failed: [text]}
   MemberHealth: {id: text, state: text}
   VoterCount: {total: integer, live: integer, failures_tolerated: integer, missing: [text]}
-  Health: {status: text, nodes: [MemberHealth], (voters): VoterCount, last_check: time}
+  Health: {status: text, nodes: [MemberHealth], (voters): VoterCount, (secrets): SecretSummary, last_check: time}
   MemberList: {members: [Member], revision: integer}
   ClusterLeader: {leader: text, epoch: text, since: time}
   EventPage: {events: [Event], next: text or null}

@@ -4,7 +4,7 @@ import { fill, h } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { badge, button, confirm, empty, failure, loading, toast } from '../../lib/parts.js';
 import { readEntry } from './entry.js';
-import { diffWithoutSecrets } from './sealed.js';
+import { changesSecret, confirmingUnseal, diffWithoutSecrets } from './sealed.js';
 
 const PAGE = 30;
 
@@ -51,10 +51,11 @@ export function history(path, signal, restored) {
     }
   }
 
-  async function rollBack({ revision }) {
+  async function rollBack({ revision, value = null }) {
+    const caution = changesSecret(JSON.stringify(items[0].value ?? null), JSON.stringify(value)) ? ' This brings back an earlier secret.' : '';
     const done = await confirm({
-      title: `Roll back to revision ${revision}?`, text: 'All clients get the value of that revision at once. The current value stays in the history.', action: 'Roll back',
-      act: () => write('POST', '/v1/config-rollbacks', { body: { path, revision, comment: `Back to revision ${revision}` }, headers: { 'Parley-Author': 'console' } }),
+      title: `Roll back to revision ${revision}?`, text: `All clients get the value of that revision at once. The current value stays in the history.${caution}`, action: 'Roll back',
+      act: () => confirmingUnseal((params) => write('POST', '/v1/config-rollbacks', { params, body: { path, revision, comment: `Back to revision ${revision}` }, headers: { 'Parley-Author': 'console' } })),
     });
     if (!done) return;
     toast(`Rolled back as revision ${done.revision}`);

@@ -3,9 +3,9 @@ import { fill, h } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
 import { sameJson, toJson } from '../../lib/json.js';
 import { ask, badge } from '../../lib/parts.js';
-import { longTable, valueCell } from './cells.js';
+import { OMITTED, longTable, valueCell } from './cells.js';
 import { dryRun, releaseForm } from './release.js';
-import { holdsPlaceholder, holdsSecret } from './sealed.js';
+import { changesSecret, holdsPlaceholder, holdsSecret, looksSecret, sealsMore } from './sealed.js';
 
 const MESSAGES_SHOWN = 10;
 /** As for `parley config apply`. */
@@ -30,11 +30,21 @@ export function changesToReplace(stored, wanted) {
   return changesBetween(stored, new Map([...[...stored.keys()].map((path) => [path, undefined]), ...wanted]));
 }
 
+/** The name of a value within its layer, regardless of its spelling. */
+const spellingFree = (path) => path.split('/').slice(2).join('').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+
+/** Tests whether an old value may be the plain text of a secret that these changes seal, perhaps under another name. */
+function sealedBy(changes) {
+  const names = new Set(changes.filter(({ before = null, after = null }) => before === OMITTED ? holdsSecret(after) : sealsMore(toJson(before), toJson(after))).map(({ path }) => spellingFree(path)));
+  return ({ path, before }) => names.size > 0 && before !== undefined && before !== OMITTED && (names.has(spellingFree(path)) || looksSecret(path, before));
+}
+
 export function changeTable(changes) {
+  const isHidden = sealedBy(changes);
   return longTable('Changes', [
     { name: 'Change', kind: 'narrow', cell: (change) => badge(kindOf(change), COLOURS[kindOf(change)]) },
     { name: 'Path', kind: 'mono', cell: ({ path }) => path },
-    { name: 'Old value', cell: ({ before }) => valueCell(before) },
+    { name: 'Old value', cell: (change) => (isHidden(change) ? h('span.soft', 'hidden') : valueCell(change.before)) },
     { name: 'New value', cell: ({ after }) => valueCell(after, 'deleted') },
   ], changes);
 }
@@ -48,7 +58,9 @@ function explained(problem) {
 function secretWarning({ path, before = null, after }) {
   if (after === undefined) return null;
   if (holdsPlaceholder(after)) return `${path} would get the text "(sealed)", not a secret. Set it with parley config set --secret.`;
-  return holdsSecret(before) && !holdsSecret(after) ? `${path} is sealed now. Its new value is not, and will be readable in the history.` : null;
+  if (holdsSecret(before) && !holdsSecret(after)) return `${path} is sealed now. Its new value is not, and will be readable in the history.`;
+  if (looksSecret(path, after)) return `${path} looks like a password or token in plain text. Set it with parley config set --secret.`;
+  return changesSecret(toJson(before), toJson(after)) ? `The secret in ${path} changes.` : null;
 }
 
 function messageList(messages) {

@@ -3,10 +3,12 @@ import { h } from '../../lib/dom.js';
 import { ask } from '../../lib/parts.js';
 import { readEntry } from './entry.js';
 import { releaseForm } from './release.js';
-import { diffWithoutSecrets } from './sealed.js';
+import { diffWithoutSecrets, sealsMore } from './sealed.js';
 
 /** What waits for a release, by path: { path, text, before }. */
 export const basket = new Map();
+
+const shownBefore = (before, after) => (before && sealsMore(before, after) ? '"(hidden)"' : before);
 
 /** @param changes [{ path, text (null deletes it), before: { text, revision } }]. @returns whether it was published. @throws Problem */
 export async function publish(changes) {
@@ -18,7 +20,7 @@ export async function publish(changes) {
     action: 'Publish', kind: moved.length || changes[0].text === null ? 'danger' : 'primary', wide: true,
     body: [
       moved.length > 0 && h('p.notice.warn', `Somebody changed ${moved.map(({ path }) => path).join(', ')} in the meantime. The left side shows their version.`),
-      changes.map(({ path, text }, index) => [changes.length > 1 && h('h3.mono', path), diffWithoutSecrets(now[index].text, text ?? '', ['Published', text === null ? 'Deleted' : 'Yours'])]),
+      changes.map(({ path, text }, index) => [changes.length > 1 && h('h3.mono', path), diffWithoutSecrets(shownBefore(now[index].text, text ?? ''), text ?? '', ['Published', text === null ? 'Deleted' : 'Yours'])]),
       form.node],
     act() {
       const revision = now[0].revision;

@@ -2,6 +2,7 @@
 import { write } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { field, toast } from '../../lib/parts.js';
+import { confirmingUnseal } from './sealed.js';
 
 const HEADERS = { 'Content-Type': 'application/json', 'Parley-Author': 'console' };
 
@@ -31,7 +32,9 @@ function bodyOf(changes, fields) {
 
 /** Asks the node whether it would accept the release, without making a revision. @throws Problem */
 export function dryRun(changes, unchanged) {
-  return write('POST', '/v1/config-releases', { body: bodyOf(changes, { unchanged }), params: { dry_run: true }, headers: HEADERS });
+  const check = (unseal) => write('POST', '/v1/config-releases', { body: bodyOf(changes, { unchanged }), params: { dry_run: true, ...unseal }, headers: HEADERS });
+  // Publishing asks before it replaces a secret, so the dry run goes on to the remaining checks.
+  return check({}).catch((problem) => (problem.type === 'would-unseal' ? check({ unseal: true }) : Promise.reject(problem)));
 }
 
 /**
@@ -60,9 +63,9 @@ export function releaseForm({ staged = false, silent: silentDefault = '0' } = {}
 
   async function send(changes, { unchanged, headers } = {}) {
     const rollout = releaseOptions.hidden && { stages: stages.value.trim().split(/\s+/).map(stageOf), stop_when: { rejected: rejected.value, silent: silent.value }, healthy: healthy.value.trim() || undefined };
-    const done = await write('POST', rollout ? '/v1/config-rollouts' : '/v1/config-releases', {
-      body: bodyOf(changes, { comment: comment.value, unchanged, ...rollout }), params: rollout ? {} : { applied: applied.value }, headers: { ...HEADERS, ...headers },
-    });
+    const done = await confirmingUnseal((unseal) => write('POST', rollout ? '/v1/config-rollouts' : '/v1/config-releases', {
+      body: bodyOf(changes, { comment: comment.value, unchanged, ...rollout }), params: rollout ? unseal : { applied: applied.value, ...unseal }, headers: { ...HEADERS, ...headers },
+    }));
     if (rollout) toast(`Roll-out ${done.id} has started`);
     else toast(`Published as revision ${done.revision}${done.pending ? `. Not yet applied by ${done.pending.join(', ')}` : ''}`);
     return done;

@@ -11,11 +11,20 @@ import dev.parley.store.data.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds sealed secrets in JSON values. A secret is a string {@code parley-sealed:1:<key id>:<base64url>} anywhere in a value. */
 public final class SealedText {
     public static final String PREFIX = "parley-sealed:";
+
+    /** Replaces a plain value that the reader may not see. Clients treat it like any sealed text, but no node opens or stores it. */
+    public static final String WITHHELD = PREFIX + "withheld";
+
+    private static final Pattern HEADER = Pattern.compile(PREFIX + "1:([0-9a-f]{12}):");
 
     /** The largest secret, in bytes of UTF-8. */
     public static final int SECRET_BYTES_MAX = 64 << 10;
@@ -28,8 +37,18 @@ public final class SealedText {
 
     private SealedText() {}
 
+    /** Also true of a longer string that embeds a sealed text, so that such a string is refused rather than delivered. */
     public static boolean isSealed(String text) {
-        return text.startsWith(PREFIX);
+        return text.startsWith(PREFIX)
+                || text.contains(PREFIX) && HEADER.matcher(text).find();
+    }
+
+    /** The ids of the keys that the secrets in a value were sealed with. @param json well-formed */
+    public static SortedSet<String> keyIds(Bytes json) {
+        return HEADER.matcher(parse(json).toString())
+                .results()
+                .map(header -> header.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether the value is a sealed string or contains one at any depth. */

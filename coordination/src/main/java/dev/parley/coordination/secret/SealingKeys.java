@@ -115,11 +115,40 @@ public final class SealingKeys {
         String layer = SealedText.layerOf(path)
                 .orElseThrow(() -> new SealingFailure(
                         "A sealed value must be stored in a layer, below <application>/<profile>/."));
-        return SealedText.replace(json, text -> openText(layer, text));
+        return SealedText.replace(json, text -> {
+            String secret = openText(layer, text);
+            if (SealedText.isSealed(secret)) {
+                throw new SealingFailure("The secret contains another sealed text. Seal the plain text instead.");
+            }
+            return secret;
+        });
+    }
+
+    /**
+     * Seals the secret of a sealed text with the first key.
+     *
+     * @throws SealingFailure when the text cannot be opened in this layer
+     */
+    public String reseal(String layer, String sealed, RandomGenerator random) {
+        String secret = openText(layer, sealed);
+        // Earlier releases would seal a sealed text again.
+        while (SealedText.isSealed(secret)) {
+            secret = openText(layer, secret);
+        }
+        return seal(layer, secret, random);
+    }
+
+    /** The ids of the keys, starting with the key that seals. */
+    public List<String> ids() {
+        return List.copyOf(byId.keySet());
     }
 
     private String openText(String layer, String text) {
         Matcher parts = SEALED.matcher(text);
+        if (parts.find() && !parts.matches()) {
+            throw new SealingFailure(
+                    "A sealed text must be the whole string. Seal the complete value, such as the whole URL.");
+        }
         if (!parts.matches() || parts.group(2).length() % 4 == 1) {
             throw damaged(layer);
         }

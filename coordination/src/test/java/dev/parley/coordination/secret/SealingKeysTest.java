@@ -100,4 +100,13 @@ class SealingKeysTest {
                         .sentence());
         assertThrows(SealingFailure.class, () -> SealingKeys.parse(List.of("# none")));
     }
+
+    @Test
+    void aTextThatWasSealedTwiceIsRefusedUntilItIsResealed() {
+        var nonces = new SplittableRandom(3);
+        SealingKeys own = SealingKeys.parse(List.of(SealingKeys.newKey(nonces)));
+        String twice = own.seal("a/b/", own.seal("a/b/", "word", nonces), nonces);
+        assertThrows(SealingFailure.class, () -> own.open("a/b/c", json(twice)));
+        assertEquals(json("word"), own.open("a/b/c", json(own.reseal("a/b/", twice, nonces))));
+    }
 }

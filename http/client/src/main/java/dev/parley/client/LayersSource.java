@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * opens the secrets, but only if the bound name has some, because opening needs a permission and is audited.
  */
 final class LayersSource implements BindingSource {
-    private static final String SEALED = "parley-sealed:";
+    /** Also finds a sealed text inside a longer string, which the node then refuses to deliver. */
+    private static final Pattern SEALED = Pattern.compile("^parley-sealed:|parley-sealed:1:[0-9a-f]{12}:");
 
     /** Prevents a busy loop behind a proxy that answers a long poll at once. */
     private static final long POLL_PAUSE_MILLIS = 100;
@@ -121,7 +123,7 @@ final class LayersSource implements BindingSource {
         List<JsonNode> fragments = select(merged, timeout);
         Set<String> secrets = new HashSet<>();
         List<String> unopened = texts(fragments);
-        if (unopened.stream().anyMatch(text -> text.startsWith(SEALED))) {
+        if (unopened.stream().anyMatch(SEALED.asPredicate())) {
             fragments = select(merged.withParameter("secrets=open"), timeout);
             List<String> opened = texts(fragments);
             // Both trees have the same shape, so the strings that differ are the secrets.

@@ -83,6 +83,8 @@ import dev.parley.http.api.resource.PeerReads;
 import dev.parley.http.api.resource.Protocol;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.secret.SecretHealth;
+import dev.parley.http.api.secret.SecretListResource;
 import dev.parley.http.api.watch.WatchResource;
 import dev.parley.http.api.watch.WatchService;
 import dev.parley.http.api.watch.WatcherRegistry;
@@ -130,7 +132,8 @@ public final class Routes implements Protocol {
         var scrub = new ScrubResource(node.checkpoints());
         var load = new LoadResource(config.node(), meters, node.facts());
         var audit = new AuditResource(access.auditLog());
-        List<Route> ofThisNode = Stream.of(memberResource, scrub, load, audit)
+        var system = new SystemResource(members, board, new SecretHealth(replica, config.sealingKeys(), nanos));
+        List<Route> ofThisNode = Stream.of(memberResource, system, scrub, load, audit)
                 .flatMap(resource -> resource.routes().stream())
                 .toList();
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
@@ -186,13 +189,14 @@ public final class Routes implements Protocol {
                 new EventsResource(board.events(), stopping, nanos),
                 new QueueResource(board.events(), node.environment()),
                 new MetricsResource(meters, config.admission().opensMetrics()),
-                new SystemResource(members, board),
+                system,
                 new ConfigResource(configChanges, longPoll, clients),
                 new ConfigReleaseResource(configChanges),
                 new ConfigListResource(digestReads),
                 new ConfigAppListResource(),
                 new ConfigAppResource(applicationReads),
                 new ConfigSealResource(config.sealingKeys(), node.environment().secrets()),
+                new SecretListResource(config.sealingKeys()),
                 new ConfigHistoryResource(),
                 new ConfigProposalResource(),
                 new ConfigRolloutResource(configChanges, node.healthQueries()),

@@ -32,6 +32,11 @@ public final class Params {
         this.values = values;
     }
 
+    /** Parameters that the server chooses for a client whose protocol has no way to send them. */
+    public static Params of(String name, String value) {
+        return new Params(Map.of(name, new Value(Bytes.utf8(value), false)));
+    }
+
     /** @param rawQuery without the question mark; empty when there is none */
     static Params parse(String rawQuery, Collection<String> known) {
         return parse(rawQuery, known, true);

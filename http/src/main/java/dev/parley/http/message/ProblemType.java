@@ -67,6 +67,7 @@ public enum ProblemType {
     ROLLED_BACK(409, "rolled-back", "The whole batch was rolled back"),
     PATH_CONFLICT(409, "path-conflict", "A configuration entry cannot be below another one"),
     IN_ROLLOUT(409, "in-rollout", "A roll-out is changing this path"),
+    WOULD_UNSEAL(409, "would-unseal", "Plain text would replace a secret"),
     NOT_IN_TRIAL(409, "not-in-trial", "The client is not trying the value of this roll-out"),
     SCHEMA_VIOLATED(409, "schema-violated", "Existing values violate the schema"),
     LIMIT_REACHED(409, "limit-reached", "A limit of the cluster has been reached"),

@@ -24,16 +24,19 @@ import java.util.Optional;
  * @param routes of all protocols, and of their OpenAPI document
  * @param etcd the calls that both etcd's JSON gateway and gRPC serve
  */
-record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd) {
+record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd, AccessControl access) {
     static Protocols of(
             HttpConfig config, NodeServices node, WatcherRegistry watches, Meters meters, AccessControl access) {
         Routes parley = new Routes(config, node, watches, meters, access);
         EtcdApi etcd = etcd(config, node, watches, access);
-        List<Protocol> all = List.of(parley, new SpringResource(parley.applications()), new GatewayResource(etcd));
+        List<Protocol> all = List.of(
+                parley,
+                new SpringResource(parley.applications(), config.staleSpringReads()),
+                new GatewayResource(etcd));
         List<Route> routes = new ArrayList<>();
         all.forEach(protocol -> routes.addAll(protocol.routes()));
         routes.addAll(new OpenApiResource(config.version(), List.copyOf(routes)).routes());
-        return new Protocols(all, List.copyOf(routes), etcd);
+        return new Protocols(all, List.copyOf(routes), etcd, access);
     }
 
     static EtcdApi etcd(HttpConfig config, NodeServices node, WatcherRegistry watches, AccessControl access) {
@@ -52,10 +55,14 @@ record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd) {
 
     /** The credentials of a request, in the syntax of the {@code Authorization} header. */
     Optional<String> credentials(Request request) {
-        Optional<String> found = request.firstHeader("Authorization");
-        for (int i = 0; found.isEmpty() && i < all.size(); i++) {
-            found = all.get(i).credentials(request);
+        Optional<String> header = request.firstHeader("Authorization");
+        for (Protocol protocol : all) {
+            Optional<String> own = protocol.credentials(request);
+            // A migrated service often still sends the login of its former server in addition to its token.
+            if (own.isPresent() && header.map(access::isForeignLogin).orElse(true)) {
+                return own;
+            }
         }
-        return found;
+        return header;
     }
 }

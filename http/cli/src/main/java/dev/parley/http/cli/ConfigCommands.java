@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.UnsealOption;
 import dev.parley.http.cli.config.ConfigDeleteCommand;
 import dev.parley.http.cli.config.ConfigDiffCommand;
 import dev.parley.http.cli.config.ConfigExplainCommand;
 import dev.parley.http.cli.config.ConfigGetCommand;
 import dev.parley.http.cli.config.ConfigSealCommand;
+import dev.parley.http.cli.config.ConfigSecretsCommand;
 import dev.parley.http.cli.config.ConfigSetCommand;
 import dev.parley.http.cli.config.InstancesCommand;
 import dev.parley.http.cli.config.SchemaCommands;
@@ -37,6 +39,7 @@ final class ConfigCommands {
                 .addSubcommand("list", new ConfigListCommand(terminal))
                 .addSubcommand("set", new ConfigSetCommand(terminal))
                 .addSubcommand("seal", new ConfigSealCommand(terminal))
+                .addSubcommand("secrets", new ConfigSecretsCommand(terminal))
                 .addSubcommand("explain", new ConfigExplainCommand(terminal))
                 .addSubcommand("delete", new ConfigDeleteCommand(terminal))
                 .addSubcommand("plan", new PlanCommand(terminal))
@@ -175,6 +178,9 @@ final class ConfigCommands {
         @Parameters(index = "1", paramLabel = "<revision>")
         long revision;
 
+        @Mixin
+        UnsealOption unseal = new UnsealOption();
+
         Rollback(Terminal terminal) {
             super(terminal);
         }
@@ -186,7 +192,11 @@ final class ConfigCommands {
             if (!comment.isEmpty()) {
                 body.put("comment", comment);
             }
-            var answer = post("/v1/config-rollbacks", body);
+            var answer = unseal.send("/v1/config-rollbacks", url -> post(url, body));
+            if (!form.isJson()) {
+                answer.json().path("secrets").forEach(secret -> terminal.err()
+                        .println("warning: " + secret.asText() + " has the secret of revision " + revision + " again"));
+            }
             if (answer.json().path("paths").isEmpty()) {
                 terminal.err().println("nothing differs from revision " + revision);
             }

@@ -14,6 +14,7 @@ import dev.parley.http.cli.doctor.ExternalEnsembleCheck;
 import dev.parley.http.cli.doctor.HistoryCheck;
 import dev.parley.http.cli.doctor.IncidentCheck;
 import dev.parley.http.cli.doctor.RoleOverlapCheck;
+import dev.parley.http.cli.doctor.SecretsCheck;
 import dev.parley.http.cli.output.Colors;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
@@ -94,6 +95,7 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
         List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
                 answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
+        findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
         findings.addAll(RoleOverlapCheck.of(answer("/v1/access/roles?consistency=stale")));
         return findings;
     }

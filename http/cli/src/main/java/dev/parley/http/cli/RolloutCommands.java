@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.RolloutOptions;
+import dev.parley.http.cli.client.UnsealOption;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FreeText;
@@ -94,6 +95,9 @@ final class RolloutCommands {
         @Mixin
         RolloutOptions rollout = new RolloutOptions("0");
 
+        @Mixin
+        UnsealOption unseal = new UnsealOption();
+
         @Option(
                 names = "--comment",
                 converter = FreeText.class,
@@ -124,7 +128,7 @@ final class RolloutCommands {
             }
             ObjectNode change = body.putArray("changes").addObject().put("path", path);
             change.set("value", Endpoint.readJson(content(spec, 1, json)));
-            var answer = post(URL, body);
+            var answer = unseal.send(URL, url -> post(url, body));
             print(answer, answer.json().path("id").asText());
         }
     }

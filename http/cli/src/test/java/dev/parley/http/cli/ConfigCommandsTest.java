@@ -1,9 +1,11 @@
 package dev.parley.http.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands for layers and secrets, run in this process against one node. */
 final class ConfigCommandsTest {
     private final TestServer server = TestServer.start();
+    private int port = server.port();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
@@ -53,7 +57,7 @@ final class ConfigCommandsTest {
                 StreamKind.OTHER,
                 new StandardOutput(out, StreamKind.OTHER),
                 err,
-                Map.of("PARLEY_ENDPOINT", "http://127.0.0.1:" + server.port()));
+                Map.of("PARLEY_ENDPOINT", "http://127.0.0.1:" + port));
         return new CommandTree(terminal).run(line.split(" ", -1));
     }
 
@@ -95,6 +99,68 @@ final class ConfigCommandsTest {
                 .strip();
         printed("config set orders/prod/password --string " + text);
         assertEquals(" größe\r\n", opened("password"));
+    }
+
+    @Test
+    void aKeyKeepsItsLastLineEndAlsoWhenItIsSealedAgain() {
+        String key = "BEGIN\nabc\nEND\n";
+        String set = "config set orders/prod/key --secret";
+        String first = printed(set, key.getBytes(StandardCharsets.UTF_8)).strip();
+        printed(set, printed("config get orders/prod/key").getBytes(StandardCharsets.UTF_8));
+        assertEquals(key, opened("key"));
+        printed("config rollback orders/ " + first);
+        assertTrue(errors().contains("orders/prod/key has the secret of revision " + first), this::errors);
+    }
+
+    @Test
+    void plainTextReplacesASecretOnlyWithUnseal() {
+        String plain = printed("config set orders/prod/pin 1").strip();
+        for (String line : List.of(
+                "config set orders/prod/pin 2",
+                "config rollback orders/ " + plain,
+                "config rollout start orders/prod/pin 3 --stage 50%:1h")) {
+            printed("config set orders/prod/pin --secret", new byte[] {'x'});
+            assertNotEquals(ExitCode.OK, run(line, new byte[0]));
+            assertTrue(errors().contains("--unseal"), this::errors);
+            printed(line + " --unseal");
+        }
+    }
+
+    /** Runs commands against the same data on a node with another key file. */
+    private void withKeys(List<String> keys, Consumer<TestServer> commands) {
+        try (TestServer node = TestServer.start(server.node().replica(), SealingKeys.parse(keys))) {
+            port = node.port();
+            commands.accept(node);
+        }
+    }
+
+    @Test
+    void aRemovedKeyIsReportedUntilTheSecretsAreResealed() {
+        String oldKey = "1".repeat(64);
+        String newKey = "2".repeat(64);
+        String oldId = SealingKeys.parse(List.of(oldKey)).ids().getFirst();
+        withKeys(List.of(oldKey), node -> printed("config set orders/prod/pin --secret", new byte[] {'x'}));
+        withKeys(List.of(newKey), node -> {
+            assertEquals(
+                    oldId,
+                    node.get("/v1/health").json().at("/secrets/missing_keys/0").asText());
+            assertEquals(ExitCode.FAILED, run("doctor", new byte[0]));
+            assertTrue(out.toString(StandardCharsets.UTF_8).contains("lacks the key " + oldId), out::toString);
+            assertTrue(printed("config secrets").contains("unopenable"));
+        });
+        withKeys(List.of(newKey, oldKey), node -> {
+            assertEquals("orders/prod/pin  " + oldId + "  old-key\n", printed("config secrets"));
+            printed("config set orders/prod/PIN 1 --unseal");
+            assertEquals(ExitCode.FAILED, run("config secrets --reseal", new byte[0]));
+            printed("config delete orders/prod/PIN");
+            assertTrue(printed("config secrets --reseal").endsWith("  current\n"));
+        });
+        withKeys(List.of(newKey), node -> {
+            assertEquals(
+                    "0", node.get("/v1/health").json().at("/secrets/unopenable").asText());
+            assertEquals(
+                    "x", node.get("/spring/orders-prod.json").json().path("pin").asText());
+        });
     }
 
     @Test

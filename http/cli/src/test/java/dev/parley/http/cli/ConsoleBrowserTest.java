@@ -465,6 +465,22 @@ final class ConsoleBrowserTest {
         button("History").click();
         assertThat(page.locator(".diff")).containsText("(sealed)");
         assertNoSealedText();
+
+        visit("config?path=billing/prod/db/password&tab=edit");
+        value().fill("\"plain\"");
+        button("Publish…").click();
+        button("Publish").click();
+        assertThat(button("Store as plain text")).isVisible();
+        assertEquals(sealed, read("/v1/config/billing/prod/db/password"));
+        button("Store as plain text").click();
+        assertThat(dialog()).hasCount(0);
+        assertEquals("\"plain\"", read("/v1/config/billing/prod/db/password"));
+
+        visit("config?app=billing&profile=prod&tab=yaml");
+        yaml.fill("token: abc\ndb:\n  password: " + sealed + "\n");
+        button("Review…").click();
+        assertThat(dialog()).containsText("billing/prod/token looks like a password");
+        assertThat(dialog()).not().containsText("\"plain\"");
     }
 
     @Test

@@ -44,6 +44,7 @@ record HttpPort(NodeConfig config, String version) {
                 .withHosts(hosts())
                 .withTls(cluster.tls())
                 .withSealingKeys(config.sealingKeys())
+                .withStaleSpringReads(config.http().staleSpringReads())
                 .withAdmission(new HttpConfig.Admission(
                         config.requiresClientCertificates(),
                         config.http().opensMetrics(),

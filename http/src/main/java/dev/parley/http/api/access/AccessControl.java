@@ -171,7 +171,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         }
         if (proof.isEmpty() && !isOpen && enforces()) {
             String detail = shown
-                    ? "The token has expired, was revoked, or does not belong to this cluster."
+                    ? whyInvalid(authorization.orElseThrow())
                     : request.certificate().isPresent()
                             ? "The client certificate has expired, or its common name is not a user."
                             : "The request needs a token in the header Authorization: Bearer <token>.";
@@ -181,6 +181,17 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return isOpen && shown && proof.isEmpty()
                 ? Caller.mistaken(request.address(), this, trail)
                 : caller(proof, request.address(), basis, trail);
+    }
+
+    private static String whyInvalid(String authorization) {
+        return Authenticator.isBasic(authorization)
+                ? "The password of basic authentication is neither that user's password nor a valid token."
+                : "The token has expired, was revoked, or does not belong to this cluster.";
+    }
+
+    /** Whether this is basic authentication that neither names a user with a password nor carries a valid token. */
+    public boolean isForeignLogin(String authorization) {
+        return authenticator.isForeignLogin(authorization);
     }
 
     /**

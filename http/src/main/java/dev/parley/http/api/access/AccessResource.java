@@ -101,7 +101,24 @@ public final class AccessResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         AccessCommand command = JsonObject.read(request, content, read);
-        return companions.write(request.replica(), conditions.before(command), request, content, timeout);
+        Bytes fingerprinted = command instanceof AccessCommand.PutUser user
+                ? companions
+                        .idempotencyKey()
+                        .flatMap(key -> withoutPassword(request, content, user, key))
+                        .orElse(content)
+                : content;
+        return companions.write(request.replica(), conditions.before(command), request, fingerprinted, timeout);
+    }
+
+    /**
+     * What identifies a body with a password when the request is repeated. The fingerprint of a request is a fast hash that is stored in the
+     * log and in backups, where it would let a reader test guesses without the cost of bcrypt.
+     */
+    private static Optional<Bytes> withoutPassword(
+            ApiRequest request, Bytes content, AccessCommand.PutUser user, String idempotencyKey) {
+        return JsonObject.read(request, content, body -> body.text("password"))
+                .map(password -> Passwords.repeatableHash(password, request.path() + "\n" + idempotencyKey))
+                .map(hash -> Bytes.utf8(user.roles() + "\n" + hash));
     }
 
     // -- the mode ---------------------------------------------------------------------------------------------------

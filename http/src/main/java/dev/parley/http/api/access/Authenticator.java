@@ -55,16 +55,31 @@ final class Authenticator {
     /**
      * Empty when it proves nothing.
      *
-     * @param authorization a token, perhaps after the word {@code Bearer}, which clients of etcd leave out; or {@code Basic} and a password
+     * @param authorization a token, perhaps after the word {@code Bearer}, which clients of etcd leave out; or {@code Basic} and a password,
+     *     which may be a token with any user name
      * @param address of the client
      * @throws Problem when it is wrong, as too much was that came from this address
      */
     Optional<Proof> check(String authorization, String address) {
-        if (authorization.regionMatches(true, 0, "Basic ", 0, 6)) {
-            return ofPassword(authorization.substring(6).strip(), address);
+        if (isBasic(authorization)) {
+            String encoded = authorization.substring(6).strip();
+            return nameAndPassword(encoded).flatMap(both -> ofToken(both[1])).or(() -> ofPassword(encoded, address));
         }
         Optional<Proof> proof = ofToken(authorization);
         return proof.isPresent() ? proof : failures.check(address, Optional::empty);
+    }
+
+    static boolean isBasic(String authorization) {
+        return authorization.regionMatches(true, 0, "Basic ", 0, 6);
+    }
+
+    /** See {@link AccessControl#isForeignLogin}. */
+    boolean isForeignLogin(String authorization) {
+        return isBasic(authorization)
+                && nameAndPassword(authorization.substring(6).strip())
+                        .filter(both -> !rights.passwordHash(both[0]).isEmpty()
+                                || ofToken(both[1]).isPresent())
+                        .isEmpty();
     }
 
     private Optional<Proof> ofToken(String authorization) {
@@ -165,9 +180,9 @@ final class Authenticator {
 
     /** Whose password or token something claims to be. Only users that exist are named: somebody may have typed a password for a name. */
     String claimed(String authorization) {
-        if (authorization.regionMatches(true, 0, "Basic ", 0, 6)) {
+        if (isBasic(authorization)) {
             return nameAndPassword(authorization.substring(6).strip())
-                    .map(both -> known(both[0]))
+                    .map(both -> TokenSecret.parse(both[1]).isPresent() ? claimed(both[1]) : known(both[0]))
                     .orElse("");
         }
         return TokenSecret.parse(

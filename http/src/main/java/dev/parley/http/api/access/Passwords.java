@@ -1,9 +1,11 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.message.Problem;
+import dev.parley.store.merkle.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +55,12 @@ final class Passwords {
         }
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
+        return OpenBSDBCrypt.generate(password.toCharArray(), salt, COST);
+    }
+
+    /** A hash that is as expensive to guess as the stored one, but is the same on every node for the same context. */
+    static String repeatableHash(String password, String context) {
+        byte[] salt = Arrays.copyOf(Sha256.begin().digest(context.getBytes(StandardCharsets.UTF_8)), SALT_BYTES);
         return OpenBSDBCrypt.generate(password.toCharArray(), salt, COST);
     }
 

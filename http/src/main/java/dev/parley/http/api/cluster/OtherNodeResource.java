@@ -66,6 +66,8 @@ public final class OtherNodeResource implements Resource {
         return List.of(
                 Route.local("/v1/members/<id>/load", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get(ctx -> answer(ctx, "/v1/load")),
+                Route.local("/v1/members/<id>/health", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .get(ctx -> answer(ctx, "/v1/health")),
                 Route.local("/v1/members/<id>/scrub", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get(ctx -> answer(ctx, "/v1/scrub"))
                         .post(ctx -> answer(ctx, "/v1/scrub")),

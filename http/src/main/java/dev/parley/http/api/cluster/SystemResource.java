@@ -7,6 +7,7 @@ import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.secret.SecretHealth;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
@@ -23,10 +24,12 @@ import java.util.TreeMap;
 public final class SystemResource implements Resource {
     private final MemberStates states;
     private final StatusBoard board;
+    private final SecretHealth secrets;
 
-    public SystemResource(MemberStates states, StatusBoard board) {
+    public SystemResource(MemberStates states, StatusBoard board, SecretHealth secrets) {
         this.states = states;
         this.board = board;
+        this.secrets = secrets;
     }
 
     @Override
@@ -59,7 +62,7 @@ public final class SystemResource implements Resource {
 
     /**
      * {@code critical} when writes through this node are refused, {@code degraded} when a member or a voter is not well, or when they wait, as they do
-     * for a second when another node's ZooKeeper has to lead.
+     * for a second when another node's ZooKeeper has to lead. A stored secret that this node cannot open also makes it {@code degraded}.
      */
     private Answer health(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
@@ -73,17 +76,20 @@ public final class SystemResource implements Resource {
         Optional<VoterCount> voters = states.facts().voters().count();
         boolean well = nodes.values().stream().allMatch(MemberStates.READY::equals)
                 && voters.map(count -> count.missing().isEmpty()).orElse(true);
+        SecretHealth.Summary stored = secrets.summary();
         Replica.Status own = request.replica().status();
         boolean refusesWrites = !own.accepting()
                 || states.facts().isLogFull(own)
                 || states.facts().diskShortage().isPresent();
-        String status = refusesWrites ? "critical" : own.ready() && well ? "healthy" : "degraded";
+        String status =
+                refusesWrites ? "critical" : own.ready() && well && stored.unopenable() == 0 ? "healthy" : "degraded";
         JsonWriter json = new JsonWriter(256);
         json.object().name("status").text(status).name("nodes").array();
         nodes.forEach((node, state) ->
                 json.object().name("id").text(node).name("state").text(state).end());
         json.endArray();
         voters.ifPresent(count -> VoterJson.write(json, count, request.replica(), states.facts()));
+        stored.writeTo(json);
         json.name("last_check").text(Times.format(board.lookedAtMillis()));
         return Answer.json(200, json.end());
     }

@@ -9,6 +9,7 @@ import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.ConfigClients;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;
@@ -114,12 +115,12 @@ public final class ApplicationReads {
                 caller.require(need);
             }
         }
-        MergeCache.Result merge = merges.merge(read, prefixes, reserveHeap);
+        MergeCache.Result merge = merge(caller, read, prefixes, reserveHeap);
         // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
         // revoked.
         merge.needs().forEach(caller::require);
         List<ConfigLayer> withSecrets = query.opensSecrets() ? merge.withSecrets() : List.of();
-        withSecrets.forEach(layer -> caller.require(Need.of(Verb.READ, AccessKind.SECRET, range(layer.prefix()))));
+        withSecrets.forEach(layer -> caller.require(HistoryRedactor.toOpen(layer.prefix())));
         return new Content(merge.digest(), () -> {
             if (withSecrets.isEmpty()) {
                 return response.apply(merge.layers());
@@ -130,6 +131,18 @@ public final class ApplicationReads {
             return response.apply(
                     new ApplicationLayers(new LayerStack(read.revision(), opened), MergedConfig.of(opened)));
         });
+    }
+
+    /** A merge that may contain withheld values depends on the caller, so it is not shared through the cache. */
+    private MergeCache.Result merge(Caller caller, OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
+        MergeCache.Result shared = merges.merge(read, prefixes, reserveHeap);
+        boolean needsRedaction = read.isHistorical()
+                && !shared.layers().stack().layers().stream()
+                        .map(ConfigLayer::prefix)
+                        .allMatch(ConfigChanges.mayOpen(caller));
+        return needsRedaction
+                ? MergeCache.mergeNow(new HistoryRedactor(caller).redact(read), prefixes, reserveHeap)
+                : shared;
     }
 
     /**

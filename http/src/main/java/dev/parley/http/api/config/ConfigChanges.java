@@ -12,6 +12,8 @@ import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
@@ -25,7 +27,6 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.KeyRange;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.ApplicationSchemas;
@@ -61,6 +62,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
     Agreed agree(ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
         long start = nanos.getAsLong();
         requireRights(request.caller(), Verb.WRITE, change);
+        UnsealGuard.check(request, change.changes(), change.timeout());
         if (change.changes().stream().flatMap(wanted -> wanted.json().stream()).anyMatch(SealedText::occursIn)) {
             // The voters do not check the content of secrets, so this node must know the newest schemas.
             new ReadLevel(false, 0, Optional.empty(), change.timeout())
@@ -101,6 +103,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
     /** Checks a change against the newest state and this node's validators, without proposing it. */
     Answer dryRun(ApiRequest request, ConfigProposer.Request change) {
         requireRights(request.caller(), Verb.READ, change);
+        UnsealGuard.check(request, change.changes(), change.timeout());
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
             if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
                 throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
@@ -131,7 +134,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
 
     /** Tests whether the caller may open the secrets of a layer. */
     static Predicate<String> mayOpen(Caller caller) {
-        return layer -> caller.may(Need.of(Verb.READ, AccessKind.SECRET, KeyRange.prefix(Bytes.utf8(layer))));
+        return layer -> caller.may(HistoryRedactor.toOpen(layer));
     }
 
     private void requireValid(Caller caller, ConfigProposer.Request change) {

@@ -1,9 +1,13 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
 import dev.parley.store.config.ConfigHistoryItem;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Version;
+import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigEntry;
 import java.util.List;
 
@@ -12,15 +16,19 @@ final class ConfigHistoryPage {
     private static final int BYTES_MAX = 4 << 20;
 
     private final JsonWriter json = new JsonWriter(4 << 10);
+    private final StateView state;
+    private final HistoryRedactor redactor;
     private final long limit;
     private int written;
 
     /** The {@code before} of the next page; 0 if there is none. */
     private long next;
 
-    ConfigHistoryPage(long revision, long limit) {
+    ConfigHistoryPage(OpenRead read, HistoryRedactor redactor, long limit) {
+        this.state = read.view();
+        this.redactor = redactor;
         this.limit = limit;
-        json.object().name("revision").number(revision).name("items").array();
+        json.object().name("revision").number(read.revision()).name("items").array();
     }
 
     /** Adds the items of one revision. Returns false if the page is full, in which case the next page begins with them. */
@@ -47,10 +55,8 @@ final class ConfigHistoryPage {
 
     private void write(ConfigHistoryItem.Write write) {
         if (write.version() instanceof Version.Live live) {
-            json.name("type")
-                    .text("put")
-                    .name("value")
-                    .json(ConfigEntry.of(live).json().unsafeArray());
+            json.name("type").text("put");
+            writeValue(write, ConfigEntry.of(live).json());
             json.name("version").number(live.version());
         } else {
             json.name("type").text("delete");
@@ -67,8 +73,14 @@ final class ConfigHistoryPage {
         json.name("type").text("rollout").name("rollout").text(Long.toString(step.rollout()));
         json.name("state").text(RolloutJson.state(step.state())).name("stage").number(step.stage());
         textUnlessEmpty("reason", step.reason());
-        step.value().ifPresent(value -> json.name("value").json(value.unsafeArray()));
+        step.value().ifPresent(value -> writeValue(step, value));
         json.name("at").text(Times.format(step.atMillis()));
+    }
+
+    private void writeValue(ConfigHistoryItem item, Bytes value) {
+        json.name("value")
+                .json(redactor.redact(state, item.path(), item.revision(), value)
+                        .unsafeArray());
     }
 
     private void textUnlessEmpty(String name, String text) {

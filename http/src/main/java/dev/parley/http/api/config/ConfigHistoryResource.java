@@ -2,12 +2,14 @@ package dev.parley.http.api.config;
 
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
@@ -48,13 +50,13 @@ public final class ConfigHistoryResource implements Resource {
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
         long before = params.number("before", 1, Numbers.MAX).orElse(Numbers.MAX);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            return read.mark(Answer.json(200, page(read, range, limit, before)));
+            return read.mark(Answer.json(200, page(request.caller(), read, range, limit, before)));
         }
     }
 
-    private static JsonWriter page(OpenRead read, KeyRange range, long limit, long before) {
+    private static JsonWriter page(Caller caller, OpenRead read, KeyRange range, long limit, long before) {
         long compacted = ClusterState.compactionRevision(read.view());
-        ConfigHistoryPage page = new ConfigHistoryPage(read.revision(), limit);
+        ConfigHistoryPage page = new ConfigHistoryPage(read, new HistoryRedactor(caller), limit);
         addUncompacted(page, read, range, Math.min(before - 1, read.revision()), Math.max(1, compacted));
         if (compacted <= 1) {
             return page.end(1);

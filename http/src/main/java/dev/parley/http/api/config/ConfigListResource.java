@@ -8,6 +8,7 @@ import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.audit.AuditClass;
@@ -57,17 +58,18 @@ public final class ConfigListResource implements Resource {
         Params params = request.params(known);
         ProgramForm form = ProgramForm.named(params.text("as").orElse("flat"))
                 .orElseThrow(() -> Problem.parameter("as", "as must be one of flat, tree, yaml, properties, env."));
+        var redactor = new HistoryRedactor(request.caller());
         if (params.flag("relative")) {
             Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
             return reads.serve(
                     request,
                     params,
                     List.of(KeyRange.prefix(folder)),
-                    (read, reserveHeap) -> relative(read, reserveHeap, folder, form));
+                    (read, reserveHeap) -> relative(redactor.redact(read), reserveHeap, folder, form));
         }
         KeyRange range = prefix(params);
         return reads.serve(request, params, List.of(range), (read, reserveHeap) -> {
-            Map<String, Bytes> entries = entries(read, range);
+            Map<String, Bytes> entries = entries(redactor.redact(read), range);
             return content(List.of(new ConfigLayer("", entries)), form, () -> ConfigForms.absolute(form, entries));
         });
     }
@@ -112,8 +114,10 @@ public final class ConfigListResource implements Resource {
             long from = params.number("from", 0, Numbers.MAX)
                     .orElseThrow(() -> Problem.parameter("from", "from is missing."));
             long to = params.number("to", 0, Numbers.MAX).orElse(read.revision());
-            Map<String, Bytes> before = ConfigReads.at(read, "from", from, past -> entries(past, range));
-            Map<String, Bytes> after = ConfigReads.at(read, "to", to, past -> entries(past, range));
+            var redactor = new HistoryRedactor(request.caller());
+            Map<String, Bytes> before =
+                    ConfigReads.at(read, "from", from, past -> entries(redactor.redact(past), range));
+            Map<String, Bytes> after = ConfigReads.at(read, "to", to, past -> entries(redactor.redact(past), range));
             return read.mark(Answer.json(200, differences(from, to, before, after)));
         }
     }

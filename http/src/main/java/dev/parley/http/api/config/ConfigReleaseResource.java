@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
 import dev.parley.http.api.resource.ApiRequest;
 import dev.parley.http.api.resource.Caller;
@@ -10,6 +11,7 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
@@ -91,8 +93,21 @@ public final class ConfigReleaseResource implements Resource {
         JsonWriter json = new JsonWriter(512);
         json.object();
         ConfigChanges.paths(json, told);
+        writeSecrets(json, told);
         ConfigResource.describe(json, agreed);
         return ConfigResource.answer(agreed.committed().pending().isEmpty() ? 200 : 202, json, agreed);
+    }
+
+    /** Names the secrets among the changes, because a rollback can bring back a password that was revoked. */
+    private static void writeSecrets(JsonWriter json, List<ConfigChange> changes) {
+        List<ConfigChange> secrets = changes.stream()
+                .filter(change -> change.json().filter(SealedText::occursIn).isPresent())
+                .toList();
+        if (!secrets.isEmpty()) {
+            json.name("secrets").array();
+            secrets.forEach(change -> json.text(change.path().toString()));
+            json.endArray();
+        }
     }
 
     // -- rolling back ---------------------------------------------------------------------------------------------
@@ -124,7 +139,7 @@ public final class ConfigReleaseResource implements Resource {
         try (OpenRead read = level.open(request.replica())) {
             newest = read.revision();
             changes = proposedBefore(read, companions.idempotency(request, content))
-                    .orElseGet(() -> differences(read, back.range(), back.revision()));
+                    .orElseGet(() -> differences(request.caller(), read, back.range(), back.revision()));
         }
         if (changes.isEmpty()) {
             JsonWriter json = new JsonWriter(64);
@@ -146,11 +161,16 @@ public final class ConfigReleaseResource implements Resource {
                 .map(ConfigProposal::changes);
     }
 
-    private static List<ConfigChange> differences(OpenRead read, KeyRange range, long revision) {
+    private static List<ConfigChange> differences(Caller caller, OpenRead read, KeyRange range, long revision) {
         Map<Key, Version.Live> then = ConfigReads.at(read, "/revision", revision, past -> entries(past, range));
         Map<Key, Version.Live> now = entries(read, range);
         List<ConfigChange> changes = new ArrayList<>();
+        var redactor = new HistoryRedactor(caller);
         then.forEach((path, live) -> {
+            if (!redactor.redact(read.view(), path, live).equals(live)) {
+                // Restoring a withheld version would make it current, and so reveal it.
+                SealedText.layerOf(path.toString()).map(HistoryRedactor::toOpen).ifPresent(caller::require);
+            }
             Version.Live current = now.get(path);
             Bytes json = ConfigEntry.of(live).json();
             if (current == null || !ConfigEntry.of(current).json().equals(json)) {

@@ -13,6 +13,8 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
@@ -44,7 +46,7 @@ import java.util.stream.Stream;
 
 /** {@code /v1/config/<path>}: one entry of the configuration, changed by agreement of the members. */
 public final class ConfigResource implements Resource {
-    static final List<String> WRITE_PARAMETERS = List.of("quorum", "applied", "timeout");
+    static final List<String> WRITE_PARAMETERS = List.of("quorum", "applied", "timeout", UnsealGuard.PARAMETER);
     static final int COMMENT_CHARS_MAX = 1_000;
 
     private static final List<String> READ_PARAMETERS = Stream.concat(
@@ -52,7 +54,8 @@ public final class ConfigResource implements Resource {
             .toList();
 
     /** Of one path; several have their comment in the body. */
-    private static final List<String> PATH_PARAMETERS = List.of("quorum", "applied", "timeout", "comment");
+    private static final List<String> PATH_PARAMETERS =
+            List.of("quorum", "applied", "timeout", "comment", UnsealGuard.PARAMETER);
 
     private final ConfigChanges changes;
     private final LongPoll longPoll;
@@ -84,7 +87,8 @@ public final class ConfigResource implements Resource {
         Conditions conditions = Conditions.of(request);
         Optional<Duration> wait = Preferences.wait(request);
         if (wait.isEmpty() || !conditions.hasIfNoneMatch() || level.revision().isPresent()) {
-            return ConfigReads.answer(level, seen, read -> evaluate(read, path, conditions));
+            var redactor = new HistoryRedactor(request.caller());
+            return ConfigReads.answer(level, seen, read -> evaluate(redactor.redact(read), path, conditions));
         }
         return longPoll.on(seen)
                 .await(request, level, Keyspace.CONFIG, path, wait.get(), read -> evaluate(read, path, conditions));

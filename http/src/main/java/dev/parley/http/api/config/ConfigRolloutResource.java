@@ -13,6 +13,8 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
@@ -89,7 +91,7 @@ public final class ConfigRolloutResource implements Resource {
 
     private Answer begin(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(List.of("quorum", "timeout", ConfigChanges.DRY_RUN));
+        Params params = request.params(List.of("quorum", "timeout", ConfigChanges.DRY_RUN, UnsealGuard.PARAMETER));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
@@ -179,7 +181,7 @@ public final class ConfigRolloutResource implements Resource {
     private static JsonWriter changed(Caller caller, OpenRead read, String id, Params params) {
         Rollout rollout = find(read, id, found -> true);
         if (mayRead(caller, rollout)) {
-            return details(read, rollout, params);
+            return details(caller, read, rollout, params);
         }
         JsonWriter json = new JsonWriter(1 << 10).object();
         RolloutJson.summary(json, read.view(), rollout);
@@ -205,18 +207,18 @@ public final class ConfigRolloutResource implements Resource {
         known.addAll(List.of("status", "limit"));
         Params params = request.params(known);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            return read.mark(
-                    Answer.json(200, details(read, find(request.caller(), read, ctx.pathParam("id")), params)));
+            return read.mark(Answer.json(
+                    200, details(request.caller(), read, find(request.caller(), read, ctx.pathParam("id")), params)));
         }
     }
 
-    private static JsonWriter details(OpenRead read, Rollout rollout, Params params) {
+    private static JsonWriter details(Caller caller, OpenRead read, Rollout rollout, Params params) {
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) CLIENTS_DEFAULT);
         Optional<Said> status = params.text("status").map(ConfigRolloutResource::said);
         JsonWriter json = new JsonWriter(1 << 10);
         json.object();
         RolloutJson.summary(json, read.view(), rollout);
-        RolloutJson.changes(json, read.view(), read.revision(), rollout);
+        RolloutJson.changes(json, read.view(), new HistoryRedactor(caller), rollout);
         json.name("reports").array();
         long[] count = {0};
         Rollouts.readers(read.view(), rollout.id(), reader -> {

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
@@ -31,12 +32,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** {@code /v1/config-seals}: seals a secret for one layer. The request stores nothing. */
+/** {@code /v1/config-seals}: seals a secret for one layer, or reseals one with the current key. The request stores nothing. */
 public final class ConfigSealResource implements Resource {
     /** JSON can spell each byte of the secret with six characters. */
     private static final int BODY_BYTES_MAX = 6 * SealedText.SECRET_BYTES_MAX + (4 << 10);
 
-    private record Secret(String layer, String value) {}
+    private record Secret(String layer, String value, boolean isSealed) {}
 
     private final SealingKeys keys;
     private final RandomGenerator nonces;
@@ -64,12 +65,20 @@ public final class ConfigSealResource implements Resource {
             }
         }
         try {
-            String sealed = keys.seal(secret.layer(), secret.value(), nonces);
+            String sealed = secret.isSealed()
+                    ? keys.reseal(secret.layer(), secret.value(), nonces)
+                    : keys.seal(secret.layer(), secret.value(), nonces);
             return Answer.json(
                     200,
                     new JsonWriter(256).object().name("sealed").text(sealed).end());
-        } catch (SealingFailure noKey) {
-            throw Problem.of(ProblemType.KEY_MISSING, noKey.sentence());
+        } catch (SealingFailure failure) {
+            boolean hasKey = secret.isSealed()
+                    && keys.ids()
+                            .containsAll(SealedText.keyIds(
+                                    Bytes.utf8(TextNode.valueOf(secret.value()).toString())));
+            throw hasKey
+                    ? Problem.field("/sealed", failure.sentence())
+                    : Problem.of(ProblemType.KEY_MISSING, failure.sentence());
         }
     }
 
@@ -87,17 +96,25 @@ public final class ConfigSealResource implements Resource {
     }
 
     private static Secret secret(JsonObject body) {
-        String layer = body.only(List.of("layer", "value")).requiredText("layer");
+        String layer = body.only(List.of("layer", "value", "sealed")).requiredText("layer");
         if (!LayerNames.isLayer(layer)) {
             throw Problem.field(body.pointer("layer"), "layer must be <application>/<profile>/, such as orders/prod/.");
         }
+        if (body.has("sealed")) {
+            return new Secret(layer, body.only(List.of("layer", "sealed")).requiredText("sealed"), true);
+        }
         String value = body.requiredText("value");
+        if (SealedText.isSealed(value)) {
+            throw Problem.field(
+                    body.pointer("value"),
+                    "The value contains a sealed text. To reseal a secret, send it in the field sealed.");
+        }
         if (Bytes.utf8(value).size() > SealedText.SECRET_BYTES_MAX) {
             throw Problem.of(
                     ProblemType.BODY_TOO_LARGE,
                     body.pointer("value"),
                     "A secret must have at most " + SealedText.SECRET_BYTES_MAX + " bytes.");
         }
-        return new Secret(layer, value);
+        return new Secret(layer, value, false);
     }
 }

@@ -115,7 +115,8 @@ final class MergeCache {
         return paths;
     }
 
-    private static Result mergeNow(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
+    /** Merges without the cache. */
+    static Result mergeNow(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
         LayerReader.Merged merged = LayerReader.merge(read, prefixes, reserveHeap);
         List<ConfigLayer> withSecrets = merged.layers().stream()
                 .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::occursIn))

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
@@ -14,6 +15,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.RolloutPlan.Stage;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
+import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
@@ -130,8 +132,8 @@ final class RolloutJson {
     }
 
     /** Writes the new and the previous value of each path, unless the history no longer has them. */
-    static void changes(JsonWriter json, MapView view, long newest, Rollout rollout) {
-        Optional<List<PathChange>> changes = changesOf(view, newest, rollout);
+    static void changes(JsonWriter json, StateView view, HistoryRedactor redactor, Rollout rollout) {
+        Optional<List<PathChange>> changes = changesOf(view, redactor, rollout);
         if (changes.isEmpty()) {
             return;
         }
@@ -152,12 +154,13 @@ final class RolloutJson {
 
     private record PathChange(Key path, Optional<Bytes> value, Optional<Bytes> previous, boolean previousOmitted) {}
 
-    private static Optional<List<PathChange>> changesOf(MapView view, long newest, Rollout rollout) {
+    private static Optional<List<PathChange>> changesOf(StateView view, HistoryRedactor redactor, Rollout rollout) {
+        long newest = view.position().revision();
         // While a roll-out is under way its paths cannot change, so the newest state has both values.
         long revision =
                 rollout.isUnderWay() ? newest : rollout.begun().getFirst().revision();
         boolean archived = revision < ClusterState.compactionRevision(view);
-        MapView stable = archived ? new ArchivedConfig(view, newest) : view;
+        MapView stable = redactor.redact(view, archived ? new ArchivedConfig(view, newest) : view);
         List<PathChange> changes = new ArrayList<>();
         long previousBytes = 0;
         try {
@@ -172,7 +175,8 @@ final class RolloutJson {
                         .map(live -> ConfigEntry.of(live).json());
                 previousBytes += previous.map(Bytes::size).orElse(0);
                 boolean omitted = previous.isPresent() && previousBytes > PREVIOUS_BYTES_MAX;
-                changes.add(new PathChange(path, value, omitted ? Optional.empty() : previous, omitted));
+                Optional<Bytes> shown = value.map(staged -> redactor.redact(view, path, revision, staged));
+                changes.add(new PathChange(path, shown, omitted ? Optional.empty() : previous, omitted));
             }
         } catch (ArchivedConfig.VersionGone expiredMeanwhile) {
             return Optional.empty();

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param tls empty: every port takes plain text only
  * @param admission what the operator demands of clients, or spares them
  * @param sealingKeys seal and open the secrets of the configuration
+ * @param staleSpringReads whether {@code /spring} answers from this node's replica while the cluster has no majority
  */
 public record HttpConfig(
         String address,
@@ -44,7 +45,8 @@ public record HttpConfig(
         Hosts hosts,
         Optional<NodeTls> tls,
         Admission admission,
-        SealingKeys sealingKeys) {
+        SealingKeys sealingKeys,
+        boolean staleSpringReads) {
     /**
      * Names of this node, beside those of the members and of this machine.
      *
@@ -92,47 +94,163 @@ public record HttpConfig(
                 new Hosts(List.of(), true),
                 Optional.empty(),
                 new Admission(false, false, false),
-                SealingKeys.NONE);
+                SealingKeys.NONE,
+                false);
     }
 
     public HttpConfig withLimits(RequestLimits other) {
-        return with(other, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, admission, sealingKeys);
+        return with(
+                other,
+                silenceMax,
+                hookHosts,
+                heapBytes,
+                etcdPort,
+                etcd,
+                hosts,
+                tls,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withSilenceMax(Duration other) {
-        return with(limits, other, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, admission, sealingKeys);
+        return with(
+                limits,
+                other,
+                hookHosts,
+                heapBytes,
+                etcdPort,
+                etcd,
+                hosts,
+                tls,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withHookHosts(List<String> other) {
-        return with(limits, silenceMax, other, heapBytes, etcdPort, etcd, hosts, tls, admission, sealingKeys);
+        return with(
+                limits,
+                silenceMax,
+                other,
+                heapBytes,
+                etcdPort,
+                etcd,
+                hosts,
+                tls,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withHeapBytes(long other) {
-        return with(limits, silenceMax, hookHosts, other, etcdPort, etcd, hosts, tls, admission, sealingKeys);
+        return with(
+                limits,
+                silenceMax,
+                hookHosts,
+                other,
+                etcdPort,
+                etcd,
+                hosts,
+                tls,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withEtcdPort(Optional<Integer> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, other, etcd, hosts, tls, admission, sealingKeys);
+        return with(
+                limits,
+                silenceMax,
+                hookHosts,
+                heapBytes,
+                other,
+                etcd,
+                hosts,
+                tls,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withEtcd(EtcdCompatibility other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, other, hosts, tls, admission, sealingKeys);
+        return with(
+                limits,
+                silenceMax,
+                hookHosts,
+                heapBytes,
+                etcdPort,
+                other,
+                hosts,
+                tls,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withHosts(Hosts other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, other, tls, admission, sealingKeys);
+        return with(
+                limits,
+                silenceMax,
+                hookHosts,
+                heapBytes,
+                etcdPort,
+                etcd,
+                other,
+                tls,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withTls(Optional<NodeTls> other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, other, admission, sealingKeys);
+        return with(
+                limits,
+                silenceMax,
+                hookHosts,
+                heapBytes,
+                etcdPort,
+                etcd,
+                hosts,
+                other,
+                admission,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withAdmission(Admission other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, other, sealingKeys);
+        return with(
+                limits,
+                silenceMax,
+                hookHosts,
+                heapBytes,
+                etcdPort,
+                etcd,
+                hosts,
+                tls,
+                other,
+                sealingKeys,
+                staleSpringReads);
     }
 
     public HttpConfig withSealingKeys(SealingKeys other) {
-        return with(limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, admission, other);
+        return with(
+                limits,
+                silenceMax,
+                hookHosts,
+                heapBytes,
+                etcdPort,
+                etcd,
+                hosts,
+                tls,
+                admission,
+                other,
+                staleSpringReads);
+    }
+
+    public HttpConfig withStaleSpringReads(boolean other) {
+        return with(
+                limits, silenceMax, hookHosts, heapBytes, etcdPort, etcd, hosts, tls, admission, sealingKeys, other);
     }
 
     private HttpConfig with(
@@ -145,7 +263,8 @@ public record HttpConfig(
             Hosts newHosts,
             Optional<NodeTls> newTls,
             Admission newAdmission,
-            SealingKeys newKeys) {
+            SealingKeys newKeys,
+            boolean newStaleSpringReads) {
         return new HttpConfig(
                 address,
                 port,
@@ -162,6 +281,7 @@ public record HttpConfig(
                 newHosts,
                 newTls,
                 newAdmission,
-                newKeys);
+                newKeys,
+                newStaleSpringReads);
     }
 }

@@ -11,6 +11,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
 import dev.parley.store.storage.StateView;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A state that a request reads, at one revision. The caller of {@link ReadLevel#open} closes it. */
 public final class OpenRead implements AutoCloseable {
@@ -43,6 +44,16 @@ public final class OpenRead implements AutoCloseable {
     /** As {@link #at(long)}, with the entries read from another source. */
     public OpenRead at(long earlier, MapView source) {
         return new OpenRead(view, source, ageMillis, stale, earlier);
+    }
+
+    /** This read with its entries passed through a filter. Closing one closes both. */
+    public OpenRead through(UnaryOperator<MapView> filter) {
+        return at(revision, filter.apply(entries));
+    }
+
+    /** Whether this read is at an earlier revision than the newest one of its state. */
+    public boolean isHistorical() {
+        return revision < view.position().revision();
     }
 
     public long revision() {

@@ -1,9 +1,11 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.watch.WatchCursor;
 import dev.parley.store.watch.WatchCursor.Step;
@@ -17,17 +19,19 @@ final class KeyFeed implements WatchFeed {
     private final WatchCursor cursor;
     private final WatchEvents events;
     private final boolean alike;
+    private final Optional<HistoryRedactor> redactor;
     private Optional<Step.Changed> found = Optional.empty();
 
     KeyFeed(WatchCursor cursor, WatchEvents events) {
-        this(cursor, events, true);
+        this(cursor, events, true, Optional.empty());
     }
 
     /** @param alike whether everybody who watches the same range sees the same */
-    KeyFeed(WatchCursor cursor, WatchEvents events, boolean alike) {
+    KeyFeed(WatchCursor cursor, WatchEvents events, boolean alike, Optional<HistoryRedactor> redactor) {
         this.cursor = cursor;
         this.events = events;
-        this.alike = alike;
+        this.alike = alike && redactor.isEmpty();
+        this.redactor = redactor;
     }
 
     @Override
@@ -78,7 +82,8 @@ final class KeyFeed implements WatchFeed {
 
     @Override
     public void write(JsonWriter json, StateView view, OutputStream out) throws IOException {
-        events.write(json, view, found.orElseThrow(), out);
+        MapView visible = redactor.isPresent() ? redactor.get().redact(view, view) : view;
+        events.write(json, visible, found.orElseThrow(), out);
         found = Optional.empty(); // a watcher that waits keeps nothing
     }
 }

@@ -10,6 +10,7 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Numbers;
@@ -103,8 +104,15 @@ public final class WatchResource implements Resource {
         }
         WatchService seen = desk.on(config ? clients.seenBy(request, params, request.replica()) : request.replica());
         try (OpenRead read = ReadLevel.of(params).beginning(from.isPresent()).open(seen.replica())) {
-            WatchFeed feed =
-                    new KeyFeed(new WatchCursor(watch, start(read, from)), events, seen.replica() == request.replica());
+            // A watch that only sees values as they become current reveals no history, so it can share its messages.
+            boolean needsRedaction = config
+                    && (from.isPresent() || events.withPrevious())
+                    && !request.caller().may(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
+            WatchFeed feed = new KeyFeed(
+                    new WatchCursor(watch, start(read, from)),
+                    events,
+                    seen.replica() == request.replica(),
+                    needsRedaction ? Optional.of(new HistoryRedactor(request.caller())) : Optional.empty());
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();

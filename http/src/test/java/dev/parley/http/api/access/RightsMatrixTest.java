@@ -40,6 +40,7 @@ final class RightsMatrixTest {
             Map.entry("GET /v1/watch", "prefix=app/"),
             Map.entry("GET /v1/config", "prefix=app/"),
             Map.entry("GET /v1/config-trials", "prefix=app/"),
+            Map.entry("GET /v1/config-secrets", "prefix=app/"),
             Map.entry("GET /v1/config-diff", "prefix=app/&from=0"),
             Map.entry("GET /v1/config-history", "prefix=app/"),
             Map.entry("GET /v1/config-watch", "prefix=app/"),
@@ -228,6 +229,7 @@ final class RightsMatrixTest {
                 .replaceFirst("<(key|path|prefix)>", "app/1")
                 .replaceAll("<(token|sequence)>", "1")
                 .replace("<label>", "main")
+                .replace("/spring/<file>", "/spring/app-app.yml")
                 .replaceAll("<[a-z]+>", name);
         return QUERIES.containsKey(name(row)) ? path + "?" + QUERIES.get(name(row)) : path;
     }

@@ -3,18 +3,28 @@ package dev.parley.http.api.access;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.audit.AuditWriter.WhenFull;
+import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.replica.Replica;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -199,6 +209,149 @@ class SecretsTest {
             await().until(() -> Files.exists(log) && Files.readString(log).contains("read secret orders/prod/*"));
             assertFalse(Files.readString(log).contains("/v1/config-apps"));
             assertFalse(Files.readString(log).contains(SECRET));
+        }
+    }
+
+    @Test
+    void plainTextReplacesASecretOnlyIfTheRequestInsists() {
+        try (TestServer server = EnforcedServer.leading(TestServer.start())) {
+            long plain = server.put(PATH, "\"old\"", "Idempotency-Key: first").revision();
+            server.delete(PATH);
+            String stored = store(server);
+            String changes = "{\"changes\":[{\"path\":\"orders/prod/db.password\",\"value\":\"new\"}]";
+            for (HttpReply reply : List.of(
+                    server.put(PATH, "\"new\""),
+                    server.post("/v1/config-releases", changes + "}"),
+                    server.post("/v1/config-releases?dry_run=true", changes + "}"),
+                    server.post("/v1/config-rollouts", changes + ",\"stages\":[{\"percent\":50,\"for\":\"1h\"}]}"),
+                    server.post("/v1/config-rollbacks", "{\"prefix\":\"orders/\",\"revision\":" + plain + "}"))) {
+                assertEquals("would-unseal", reply.problem());
+            }
+            assertEquals(
+                    plain, server.put(PATH, "\"old\"", "Idempotency-Key: first").revision());
+            assertEquals(stored, server.get(PATH).body());
+            assertEquals(200, server.put(PATH + "?unseal=true", "\"new\"").status());
+        }
+    }
+
+    @Test
+    void earlierPlainVersionsAreShownOnlyToThoseWhoMayOpenTheSecret() {
+        try (var enforced = new EnforcedServer()) {
+            String pipeline = enforced.user("pipeline", "read config *", "write config *");
+            String owner = enforced.user("owner", "read config *", "read secret orders/prod/*");
+            String entry = "/v1/config/orders/prod/db";
+            String value = "{\"host\":\"db-1\",\"password\":\"" + SECRET + "\"}";
+            long plain =
+                    enforced.done("PUT " + entry + " " + value).path("revision").asLong();
+            String rollout = "/v1/config-rollouts/"
+                    + enforced.done("POST /v1/config-rollouts {\"changes\":[{\"path\":\"orders/prod/db\",\"value\":"
+                                    + value.replace("db-1", "db-2")
+                                    + "}],\"stages\":[{\"percent\":100,\"for\":\"1h\"}]}")
+                            .path("id")
+                            .asText();
+            enforced.done("POST " + rollout + ":abort");
+            long deleted = enforced.send("DELETE " + entry, pipeline).revision();
+            store(enforced.server(), pipeline);
+
+            Consumer<String> assertWithheld = target -> {
+                String shown = enforced.server()
+                        .get(target, owner, "Accept: application/json")
+                        .body();
+                String withheld = enforced.server()
+                        .get(target, pipeline, "Accept: application/json")
+                        .body();
+                assertTrue(shown.contains(SECRET), () -> target + ": " + shown);
+                assertEquals(shown.replace(SECRET, SealedText.WITHHELD), withheld, target);
+            };
+            String application = "/v1/config-apps/orders?profiles=prod&revision=" + plain;
+            List<String> archived = List.of(
+                    entry + "?revision=" + plain,
+                    "/v1/config?revision=" + plain,
+                    "/v1/config?prefix=orders/&relative=true&as=env&revision=" + plain,
+                    "/v1/config-history?prefix=orders/",
+                    "/v1/config-diff?from=" + plain,
+                    "/v1/config-diff?from=" + deleted + "&to=" + plain,
+                    application,
+                    rollout);
+            archived.forEach(assertWithheld);
+            assertWithheld.accept(application + "&client=web-1");
+            assertWithheld.accept("/v1/config-watch?prefix=orders/&from=" + plain);
+            assertWithheld.accept("/v1/config-watch?prefix=orders/&prev=true&from=" + deleted);
+            assertRefused(403, enforced.send("GET " + application + "&secrets=open", pipeline));
+
+            long newest = enforced.send("DELETE " + PATH, pipeline).revision();
+            enforced.done("POST /v1/compact {\"revision\":" + newest + "}");
+            archived.forEach(assertWithheld);
+            assertRefused(
+                    403,
+                    enforced.send(
+                            "POST /v1/config-rollbacks?unseal=true {\"prefix\":\"orders/\",\"revision\":" + plain + "}",
+                            pipeline));
+        }
+    }
+
+    @Test
+    void aSealedTextIsNeitherEmbeddedNorSealedTwice() {
+        try (TestServer server = EnforcedServer.leading(TestServer.start())) {
+            String stored = store(server);
+            String url = "\"postgres://shop:" + stored.replace("\"", "") + "@db\"";
+            assertRefused(422, server.put("/v1/config/orders/prod/url", url));
+            assertRefused(
+                    400, server.post("/v1/config-seals", "{\"layer\":\"orders/prod/\",\"value\":" + stored + "}"));
+            assertRefused(
+                    400, server.post("/v1/config-seals", "{\"layer\":\"orders/dev/\",\"sealed\":" + stored + "}"));
+        }
+    }
+
+    private static String basic(String user, String password) {
+        return "Authorization: Basic "
+                + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aTokenWorksAsAPasswordAndBesideTheLoginOfAFormerServer() {
+        try (var enforced = new EnforcedServer()) {
+            String token = EnforcedServer.bare(enforced.user("orders", "read config *"));
+            enforced.done("PUT /v1/access/users/bob {\"roles\":[\"orders\"],\"password\":\"pw\"}");
+            TestServer server = enforced.server();
+            String target = "/spring/orders/prod";
+            assertEquals(200, server.get(target, basic("any", token)).status());
+            assertEquals(
+                    200,
+                    server.get(target, basic("former", "pw"), "X-Config-Token: " + token)
+                            .status());
+            assertEquals(
+                    200,
+                    server.get(target, basic("bob", "pw"), "X-Config-Token: vault")
+                            .status());
+            HttpReply wrong = server.get(target, basic("orders", token + "0"));
+            assertRefused(401, wrong);
+            assertTrue(wrong.body().contains("password"), wrong::body);
+        }
+    }
+
+    @Test
+    void theLogHasNoFastHashOfAPassword() {
+        List<Bytes> fingerprints = new CopyOnWriteArrayList<>();
+        var replica = new FixedReplica(
+                submission -> {
+                    fingerprints.add(submission.idempotency().orElseThrow().fingerprint());
+                    return new Replica.Result.NotApplied(Replica.Refusal.NO_QUORUM);
+                },
+                new Replica.Reading.Unavailable(Replica.Refusal.NO_QUORUM));
+        try (TestServer server = TestServer.start(replica, SealingKeys.NONE)) {
+            BiFunction<String, String, Bytes> fingerprint = (key, password) -> {
+                server.put(
+                        "/v1/access/users/bob",
+                        "{\"roles\":[],\"password\":\"" + password + "\"}",
+                        "Idempotency-Key: " + key);
+                return fingerprints.removeLast();
+            };
+            Bytes first = fingerprint.apply("a", SECRET);
+            assertEquals(first, fingerprint.apply("a", SECRET));
+            assertNotEquals(first, fingerprint.apply("a", "other"));
+            // The key enters a fingerprint only as the salt of bcrypt.
+            assertNotEquals(first, fingerprint.apply("b", SECRET));
         }
     }
 }

@@ -1,9 +1,15 @@
 package dev.parley.http.api.spring;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -11,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SpringResourceTest {
     private static TestServer server;
@@ -25,6 +32,10 @@ class SpringResourceTest {
               {"path":"orders/_base/hosts","value":["a",{"port":1}]},
               {"path":"orders/_base/cors/[~1**]","value":{"none":null,"list":[],"map":{}}},
               {"path":"orders/prod/db/pool","value":20},
+              {"path":"mail/default/spring/profiles/include","value":["extras"]},
+              {"path":"web-shop/prod/db.url","value":"${hosts[0]}:${db.port:5432}"},
+              {"path":"web-shop/prod/hosts[0]","value":"a"},
+              {"path":"web-shop/prod/log.level.shop","value":"debug"},
               {"path":"billing/default/port","value":0},
               {"path":"billing/prod/rate","value":1.10}]}""").revision();
     }
@@ -63,6 +74,10 @@ class SpringResourceTest {
         orders/eu%2Cprod/main      | parley:orders-prod parley:orders parley:application
         application/default/master | parley:application
         unknown/prod               | parley:application
+        orders/a,b,c,d,e,f,g,h,prod | parley:orders-prod parley:orders parley:application
+        orders/a+b,k%C3%B6ln,prod  | parley:orders-prod parley:orders parley:application
+        Ticket%20Desk/prod         | parley:application
+        orders/prod%2Fdb           | parley:orders parley:application
         """)
     void applicationsAndProfilesAreLayeredInTheirOrder(String target, String sources) {
         assertEquals(
@@ -71,8 +86,52 @@ class SpringResourceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"orders/prod/v2, 404", "orders-prod.yml, 404", "orders/!prod, 400", "or%20ders/prod, 400"})
+    @CsvSource({
+        "orders/prod/v2, 404",
+        "orders.yml, 404",
+        "orders-prod.xml, 404",
+        "v2/orders-prod.yml, 404",
+        "main/orders.yml, 404"
+    })
     void otherRequestsAreRefused(String target, int status) {
         assertEquals(status, server.get("/spring/" + target).status());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"billing/default,prod", "mail/default"})
+    void theDefaultLayerHasNoConditionWhereBootWouldDropOrRefuseIt(String target) {
+        String body = server.get("/spring/" + target).body();
+        assertTrue(body.contains("-default"), body);
+        assertFalse(body.contains("on-profile"), body);
+    }
+
+    @Test
+    void aFileIsNestedAtEveryDotAndHasItsPlaceholdersResolved() {
+        assertEquals(
+                "{\"db\":{\"url\":\"a:5432\"},\"hosts\":[\"a\"],\"log\":{\"level\":\"info\",\"level.shop\":\"debug\"}}",
+                server.get("/spring/web-shop-prod.json").body());
+        assertTrue(server.get("/spring/main/web-shop-prod.yml").body().contains("\"db\":\n  \"url\": \"a:5432\"\n"));
+        assertTrue(server.get("/spring/web-shop-prod.properties?resolvePlaceholders=false")
+                .body()
+                .contains("db.url=${hosts[0]}:${db.port:5432}\n"));
+    }
+
+    @Test
+    void withoutAMajorityOnlyANodeThatAllowsStaleReadsAnswers() {
+        var config = new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of());
+        try (TestServer lenient = TestServer.start(config.withStaleSpringReads(true));
+                TestServer strict = TestServer.start(lenient.node().replica(), SealingKeys.NONE)) {
+            lenient.put("/v1/config/orders/prod/pool", "20");
+            lenient.node().disconnect();
+            lenient.node().awaitNotReady(Duration.ofMinutes(1));
+            HttpReply stale = lenient.get("/spring/orders-prod.json");
+            assertEquals("{\"pool\":20}", stale.body());
+            assertEquals(Optional.of("stale"), stale.header("Parley-Consistency"));
+            assertEquals(503, strict.get("/spring/orders/prod").status());
+            lenient.node().reconnect();
+            await().until(() -> lenient.get("/spring/orders/prod")
+                    .header("Parley-Consistency")
+                    .equals(Optional.of("linearizable")));
+        }
     }
 }

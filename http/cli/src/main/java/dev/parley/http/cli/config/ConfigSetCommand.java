@@ -5,6 +5,7 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
+import dev.parley.http.cli.client.UnsealOption;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.FreeText;
 import dev.parley.http.cli.console.OneLine;
@@ -12,6 +13,7 @@ import dev.parley.http.cli.console.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,6 +52,9 @@ public final class ConfigSetCommand extends AskingCommand {
     boolean isSecret;
 
     @Mixin
+    UnsealOption unseal = new UnsealOption();
+
+    @Mixin
     IfRevision ifRevision = new IfRevision();
 
     @Option(names = "--author", converter = OneLine.class, paramLabel = "<name>", description = "Kept in the history.")
@@ -86,13 +91,28 @@ public final class ConfigSetCommand extends AskingCommand {
                 + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
         byte[] value = value();
         try {
-            var answer = ask("PUT", "/v1/config/" + Endpoint.encode(path) + query, value, headers);
+            var answer =
+                    unseal.send("/v1/config/" + Endpoint.encode(path) + query, url -> ask("PUT", url, value, headers));
             print(answer, answer.json().path("revision").toString());
         } catch (CommandFailure failure) {
             throw failure.status() == 400 && isPlainText(value)
                     ? failure.withMessage("the value must be JSON, in which a text has quotes: '\"" + text(value)
                             + "\"'; nothing was changed")
                     : failure;
+        }
+        if (isSecret && !form.isJson()) {
+            SealedText.layerOf(path).flatMap(this::otherSpelling).ifPresent(other -> terminal.err()
+                    .println("warning: " + other
+                            + " defines the same name and stays as it is; remove the old value there"));
+        }
+    }
+
+    private Optional<String> otherSpelling(String layer) {
+        try {
+            return Sealing.overlapping(Sealing.entries(this, layer), path.substring(layer.length()))
+                    .map(layer::concat);
+        } catch (CommandFailure unreadable) {
+            return Optional.empty(); // The secret is stored, and a writer need not have the permission to read.
         }
     }
 

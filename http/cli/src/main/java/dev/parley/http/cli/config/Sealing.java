@@ -1,7 +1,8 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.appconfig.EntryLeaf;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
@@ -10,12 +11,16 @@ import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.store.data.Bytes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What {@code config seal} and {@code config set --secret} share: reading a secret, and having a node seal it. */
 final class Sealing {
     private Sealing() {}
 
-    /** Reads standard input as text, without one final line end. A secret is never an argument, where other users could see it. */
+    /** Reads standard input as text. A secret is never an argument, where other users could see it. */
     private static String readSecret(Terminal terminal) {
         String secret = TypedText.decode(terminal.readAll("the secret"));
         if (secret.isEmpty()) {
@@ -34,13 +39,44 @@ final class Sealing {
             throw new CommandFailure(
                     ExitCode.USAGE, "a secret belongs to a layer, <application>/<profile>/, such as orders/prod/");
         }
-        ObjectNode body = Endpoint.JSON.createObjectNode().put("layer", layer).put("value", readSecret(terminal));
-        NodeAnswer answer = command.post("/v1/config-seals", body);
+        String secret = readSecret(terminal);
+        // A sealed text that is piped in from "config get" has the quotes of JSON.
+        NodeAnswer answer = SealedText.isSealed(secret)
+                ? reseal(command, layer, secret.strip().replaceAll("^\"|\"$", ""))
+                : command.post(
+                        "/v1/config-seals",
+                        Endpoint.JSON.createObjectNode().put("layer", layer).put("value", secret));
         if (!command.get("/v1/access").json().path("mode").asText().equals("enforce")) {
             terminal.err()
                     .println(
                             "warning: this cluster does not enforce access control, so anyone who can reach it can open the secret");
         }
         return answer;
+    }
+
+    /** Has a node seal a sealed text with its current key. The secret never reaches this process. */
+    static NodeAnswer reseal(AskingCommand command, String layer, String sealed) {
+        return command.post(
+                "/v1/config-seals",
+                Endpoint.JSON.createObjectNode().put("layer", layer).put("sealed", sealed));
+    }
+
+    /** The entries of a layer by their relative paths. */
+    static JsonNode entries(AskingCommand command, String layer) {
+        return command.get("/v1/config?relative=true&prefix=" + Endpoint.encode(layer))
+                .json();
+    }
+
+    /** Finds another entry that defines a name of this entry, as {@code db.password} does for {@code db/password}. */
+    static Optional<String> overlapping(JsonNode entries, String entry) {
+        Set<Long> names = EntryLeaf.of(entry, entries.path(entry)).stream()
+                .map(EntryLeaf::name)
+                .collect(Collectors.toSet());
+        return entries.propertyStream()
+                .filter(other -> !other.getKey().equals(entry))
+                .filter(other -> EntryLeaf.of(other.getKey(), other.getValue()).stream()
+                        .anyMatch(leaf -> names.contains(leaf.name())))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 }

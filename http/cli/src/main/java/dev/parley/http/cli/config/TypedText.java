@@ -9,11 +9,12 @@ import java.nio.charset.CharacterCodingException;
 final class TypedText {
     private TypedText() {}
 
-    /** The text without its byte order mark and without one final line end. */
+    /** Drops the byte order mark, and the line end of a single line. Several lines keep theirs, which a private key needs. */
     static String decode(byte[] input) {
         TextEncoding encoding = TextEncoding.ofJson(input, 0, input.length);
         try {
-            return encoding.decode(input, 0, input.length).replaceFirst("\\r?\\n\\z", "");
+            String text = encoding.decode(input, 0, input.length);
+            return text.stripTrailing().contains("\n") ? text : text.replaceFirst("\\r?\\n\\z", "");
         } catch (CharacterCodingException malformed) {
             throw new CommandFailure(
                     ExitCode.USAGE,

@@ -59,6 +59,7 @@ abstract class FilesCommand extends AskingCommand {
         if (options.to.isEmpty()) {
             diffs.addAll(pruneOrListUnfilled(files, stored));
         }
+        diffs.forEach(diff -> PlanSecrets.warnings(diff).forEach(this::warn));
         return new FilePlan(diffs, SchemaChange.between(files.schemas(), stored), revision.orElseThrow());
     }
 

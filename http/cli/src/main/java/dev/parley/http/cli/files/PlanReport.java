@@ -24,12 +24,13 @@ final class PlanReport {
     }
 
     static String text(FilePlan plan, PlanEffect effect) {
+        var secrets = new PlanSecrets(plan);
         List<String> lines = new ArrayList<>();
         for (LayerDiff layer : plan.layers()) {
             if (!layer.items().isEmpty()) {
                 String prefix = layer.files().prefix();
                 lines.add(layer.files().origin() + " -> " + (prefix.isEmpty() ? "/" : prefix));
-                layer.items().forEach(item -> lines.add("  " + line(item)));
+                layer.items().forEach(item -> lines.add("  " + line(secrets.redactForDisplay(item))));
             }
         }
         for (SchemaChange schema : plan.schemas()) {
@@ -48,7 +49,8 @@ final class PlanReport {
         String to = item.to().map(value -> shown(value.value())).orElse("");
         return switch (item.kind()) {
             case ADD -> "+ " + path + to;
-            case CHANGE -> "~ " + path + from + " -> " + to;
+            case CHANGE ->
+                "~ " + path + from + " -> " + to + (PlanSecrets.changesSecret(item) ? "  the secret changes" : "");
             case DELETE -> "- " + path + from;
             case KEEP -> "? " + path + from + "  " + whyKept(item);
         };
@@ -92,13 +94,14 @@ final class PlanReport {
                 .put("add", plan.count(Kind.ADD))
                 .put("change", plan.count(Kind.CHANGE))
                 .put("delete", plan.count(Kind.DELETE));
+        var secrets = new PlanSecrets(plan);
         ArrayNode layers = json.putArray("layers");
         for (LayerDiff layer : plan.layers()) {
             ObjectNode described =
                     layers.addObject().put("prefix", layer.files().prefix());
             layer.files().files().forEach(described.putArray("files")::add);
             ArrayNode items = described.putArray("entries");
-            layer.items().forEach(item -> describe(item, items.addObject()));
+            layer.items().forEach(item -> describe(secrets.redact(item), items.addObject()));
         }
         for (SchemaChange schema : plan.schemas()) {
             json.withArrayProperty("schemas")
@@ -112,6 +115,9 @@ final class PlanReport {
 
     private static void describe(Item item, ObjectNode json) {
         json.put("type", item.kind().name().toLowerCase(Locale.ROOT)).put("path", item.path());
+        if (PlanSecrets.changesSecret(item)) {
+            json.put("secret_changes", true);
+        }
         item.from().ifPresent(value -> json.set("from", JsonValues.masked(value)));
         item.to().ifPresent(value -> json.put("file", value.file().name()).set("to", JsonValues.masked(value.value())));
     }

@@ -2,6 +2,7 @@ package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.client.UnsealOption;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ final class Refusals {
         if (failure.status() == 412) {
             return failure.withMessage(
                     failure.getMessage() + "; run parley config plan to see the current differences");
+        }
+        if (UnsealOption.isRefusal(failure)) {
+            return UnsealOption.explained(failure, "delete the secret first");
         }
         if (isFromFormerRelease(failure)) {
             return new CommandFailure(

@@ -1,8 +1,10 @@
 package dev.parley.http.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
+import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
@@ -35,6 +37,16 @@ public abstract class PrintingCommand implements Runnable {
     /** As the other, but for people there is a line for each field. */
     protected final void print(Supplier<String> json, Supplier<JsonNode> found) {
         terminal.out().println(form.isJson() ? json.get() : Fields.text(found.get()));
+    }
+
+    /** Adds warnings to a result. They also go to standard error, unless JSON output reserves that stream for a problem. */
+    protected final void addWarnings(ObjectNode result, List<String> warnings) {
+        for (String warning : warnings) {
+            result.withArrayProperty("warnings").add(warning);
+            if (!form.isJson()) {
+                terminal.err().println("warning: " + warning);
+            }
+        }
     }
 
     /** Prints some items of a list. With JSON each is an object on a line of its own. */

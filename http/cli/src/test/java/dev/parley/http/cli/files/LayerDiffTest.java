@@ -107,6 +107,34 @@ final class LayerDiffTest {
         assertTrue(message.startsWith("f." + extension + ": " + cause), message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"a":"leaked"}             | a: SEALEDx
+        {"l":["SEALEDx","leaked"]} | l: [SEALEDx, SEALEDy]
+        {"DB_PIN":"leaked"}        | db.pin: SEALEDx
+        {"pwd":"leaked"}           | login: SEALEDx
+        """)
+    void aPlanNeverShowsTheValueThatItSeals(String stored, String yaml) {
+        var plan = new FilePlan(List.of(diff(stored, "yml", yaml, true)), 1);
+        String printed = PlanReport.text(plan) + PlanReport.json(plan);
+        assertFalse(printed.contains("leaked"), printed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DB_PASSWORD: x, 1",
+        "users: [{apiKey: x}], 1",
+        "url: pg://u:x@db, 1",
+        "password: SEALEDx, 0",
+        "password: ${PW}, 0",
+        "token-uri: x, 0",
+        "bypass: x, 0"
+    })
+    void aPlainPasswordGetsAWarning(String yaml, int warnings) {
+        assertEquals(
+                warnings, PlanSecrets.warnings(diff("{}", "yml", yaml, false)).size());
+    }
+
     @Test
     void neitherFormOfThePlanShowsSealedText() {
         FilePlan plan = new FilePlan(
@@ -115,7 +143,7 @@ final class LayerDiffTest {
 
         assertEquals("""
             f.yml -> p/
-              ~ a  (sealed) -> (sealed)
+              ~ a  (sealed) -> (sealed)  the secret changes
               ? b  (sealed)  not in the files; never pruned
               ? c  1  not in the files; --prune deletes it
               + l  ["(sealed)"]

@@ -26,7 +26,8 @@ public record HttpSettings(
         List<String> corsOrigins,
         List<String> hookHosts,
         Optional<Integer> etcdPort,
-        EtcdCompatibility etcd) {
+        EtcdCompatibility etcd,
+        boolean staleSpringReads) {
     /** With what requests get to end, a stop still takes less than 10 seconds. */
     static final Duration STOP_DELAY_MAX = Duration.ofSeconds(6);
 
@@ -70,7 +71,8 @@ public record HttpSettings(
                 sources.list(Setting.CORS_ORIGINS),
                 sources.list(Setting.HOOKS_HOSTS),
                 etcdPort(sources, port),
-                etcd(sources));
+                etcd(sources),
+                Boolean.parseBoolean(sources.required(Setting.SPRING_STALE_READS)));
     }
 
     /** An address that stands for all of them is none that others can use. */

@@ -172,6 +172,12 @@ public enum Setting {
             "A file with the keys for the secrets of the configuration, one on each line, as openssl rand -base64 32"
                     + " prints them. All nodes need the same file. The first key seals, and every key opens. Without"
                     + " it the node can neither seal nor open secrets."),
+    SPRING_STALE_READS(
+            "spring.stale-reads",
+            SettingType.BOOLEAN,
+            "false",
+            "Whether /spring answers from this node's own replica while the node cannot reach a majority, so that"
+                    + " services can start during an outage. Such a response may lack the latest changes."),
     AUDIT_LEVEL(
             "audit.level",
             SettingType.AUDIT_LEVEL,

@@ -1,0 +1,58 @@
+package dev.parley.http.cli.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.secret.StoredSecret;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.doctor.Diagnosis;
+import dev.parley.http.cli.doctor.SecretsCheck;
+import dev.parley.store.backup.OfflineTables;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.storage.StoreFailure;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Tells the operator which keys the secrets of a backup need, because no backup contains those keys. */
+public final class SecretKeyWarnings {
+    private SecretKeyWarnings() {}
+
+    /** The warnings for a backup of the running cluster. */
+    public static List<String> ofCluster(AskingCommand command) {
+        JsonNode health;
+        try {
+            health = command.get("/v1/health").json();
+        } catch (CommandFailure unavailable) {
+            return List.of(); // A backup must not fail for want of a warning.
+        }
+        List<String> keys =
+                health.at("/secrets/keys").valueStream().map(JsonNode::asText).toList();
+        return Stream.concat(
+                        needing(keys, "keep a copy of config.key-file").stream(),
+                        SecretsCheck.ofNode("the node", health).map(Diagnosis::what).stream())
+                .toList();
+    }
+
+    /** The warnings for a data directory that was just restored. */
+    public static List<String> ofDirectory(Path data) {
+        Set<String> keys = new TreeSet<>();
+        try (var tables = OfflineTables.open(data.resolve("tables"));
+                StateView view = tables.view()) {
+            StoredSecret.forEach(view, KeyRange.ALL, secret -> keys.addAll(secret.keyIds()));
+        } catch (StoreFailure unreadable) {
+            return List.of("the restored secrets could not be checked: " + unreadable.getMessage());
+        }
+        return needing(keys, "a node cannot open them unless its config.key-file has that key");
+    }
+
+    private static List<String> needing(Collection<String> keys, String advice) {
+        return keys.isEmpty()
+                ? List.of()
+                : List.of("the stored secrets need the key " + String.join(" and ", keys)
+                        + ", which is not in the backup; " + advice);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.Listing;
+import dev.parley.store.data.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config secrets}: shows which secrets need which key, and moves them to the current key. */
+@Command(name = "secrets", description = "Lists the stored secrets with the keys that they need. No secret is shown.")
+public final class ConfigSecretsCommand extends AskingCommand {
+    @Option(
+            names = "--reseal",
+            description = "First seals them again with the current key, which is the first in the node's key file.")
+    boolean reseals;
+
+    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+    String prefix = "";
+
+    public ConfigSecretsCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        List<String> failures = reseals ? resealAll() : List.of();
+        print(secrets(), Listing.table(ConfigSecretsCommand::line, "path", "keys", "state", "staged", "problem"));
+        if (!failures.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "some secrets were not resealed, so keep their keys\n  " + String.join("\n  ", failures));
+        }
+    }
+
+    private JsonNode secrets() {
+        JsonNode list =
+                get("/v1/config-secrets?prefix=" + Endpoint.encode(prefix)).json();
+        JsonNode currentKey = list.path("keys").path(0);
+        for (JsonNode secret : list.path("items")) {
+            boolean isCurrent = secret.path("keys").valueStream().allMatch(currentKey::equals);
+            ((ObjectNode) secret)
+                    .put("state", secret.has("problem") ? "unopenable" : isCurrent ? "current" : "old-key");
+        }
+        return list.path("items");
+    }
+
+    private static String line(JsonNode secret) {
+        String keys = secret.path("keys").valueStream().map(JsonNode::asText).collect(Collectors.joining(","));
+        return secret.path("path").asText() + "  " + keys + "  "
+                + secret.path("state").asText() + (secret.path("staged").asBoolean() ? "  in a roll-out" : "")
+                + (secret.has("problem") ? "  " + secret.path("problem").asText() : "");
+    }
+
+    /** Each entry is a change of its own, so an interrupted run can simply be repeated. Returns a line for each entry that failed. */
+    private List<String> resealAll() {
+        List<JsonNode> outdated = secrets()
+                .valueStream()
+                .filter(secret -> !secret.path("state").asText().equals("current"))
+                .toList();
+        List<String> failures = new ArrayList<>();
+        for (JsonNode secret : outdated) {
+            try {
+                reseal(secret);
+            } catch (CommandFailure failure) {
+                boolean concernsEntry = failure.exitCode() == ExitCode.FAILED
+                        || failure.problem().path("type").asText().endsWith(":key-missing");
+                String line = secret.path("path").asText() + ": " + failure.getMessage();
+                if (!concernsEntry) {
+                    throw failure.withMessage("resealing stopped at " + line);
+                }
+                failures.add(line);
+            }
+        }
+        if (failures.size() < outdated.size() && !form.isJson()) {
+            terminal.err()
+                    .println("resealed " + (outdated.size() - failures.size()) + " of " + outdated.size()
+                            + "; if your files contain these secrets, copy their new text from parley config get");
+        }
+        return failures;
+    }
+
+    private void reseal(JsonNode secret) {
+        if (secret.path("staged").asBoolean()) {
+            throw new CommandFailure(ExitCode.FAILED, "the value belongs to a roll-out; finish or abort that first");
+        }
+        String path = secret.path("path").asText();
+        String layer = SealedText.layerOf(path)
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "the entry is in no layer"));
+        String entry = path.substring(layer.length());
+        JsonNode entries = Sealing.entries(this, layer);
+        if (!entries.has(entry)) {
+            return; // The entry was deleted after it was listed.
+        }
+        // Of two entries with one name the newer one wins, so a rewrite could change what applications get.
+        Sealing.overlapping(entries, entry).ifPresent(other -> {
+            throw new CommandFailure(ExitCode.FAILED, layer + other + " defines the same name; remove one of the two");
+        });
+        Bytes value = SealedText.replace(
+                Bytes.utf8(entries.path(entry).toString()),
+                text -> Sealing.reseal(this, layer, text).json().path("sealed").asText());
+        Map<String, String> headers = new HashMap<>(JSON);
+        headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
+        // A node that lacks the new key votes against the change, so a unanimous vote keeps the secret usable.
+        ask(
+                "PUT",
+                "/v1/config/" + Endpoint.encode(path) + "?quorum=all&comment=resealed",
+                value.unsafeArray(),
+                headers);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.parley.http.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Checks that every ready member can open the stored secrets. Each node has its own key file, so each one is asked. */
+public final class SecretsCheck {
+    private SecretsCheck() {}
+
+    /** @param get returns the response to a path, or the problem with which it was refused */
+    public static List<Diagnosis> of(String ownNode, Function<String, JsonNode> get) {
+        JsonNode health = get.apply("/v1/health");
+        if (!health.has("secrets")) {
+            return List.of();
+        }
+        List<Diagnosis> findings = new ArrayList<>();
+        ofNode("node " + ownNode, health).ifPresent(findings::add);
+        for (JsonNode member : health.path("nodes")) {
+            String node = member.path("id").asText();
+            if (!node.equals(ownNode) && member.path("state").asText().equals("ready")) {
+                ofNode("node " + node, get.apply("/v1/members/" + node + "/health"))
+                        .ifPresent(findings::add);
+            }
+        }
+        return findings;
+    }
+
+    /** @param health that node's response to {@code /v1/health} */
+    public static Optional<Diagnosis> ofNode(String subject, JsonNode health) {
+        JsonNode secrets = health.path("secrets");
+        if (secrets.path("unopenable").asInt() == 0) {
+            return Optional.empty();
+        }
+        String what = subject + " cannot open " + secrets.path("unopenable") + " of " + secrets.path("stored")
+                + " stored secrets";
+        String missing =
+                secrets.path("missing_keys").valueStream().map(JsonNode::asText).collect(Collectors.joining(" and "));
+        return Optional.of(
+                missing.isEmpty()
+                        ? Diagnosis.error(what, "parley config secrets lists them with the reasons")
+                        : Diagnosis.error(
+                                what + ", because it lacks the key " + missing,
+                                "add the key to its config.key-file and restart the node; parley config secrets lists the secrets"));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.parley.http.api.secret;
+
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.coordination.secret.StoredSecret;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import io.javalin.http.Context;
+import java.util.List;
+
+/** {@code /v1/config-secrets}: the entries that contain secrets, the keys that they need, and whether this node can open them. */
+public final class SecretListResource implements Resource {
+    private static final int RESPONSE_BYTES_MAX = 8 << 20;
+
+    private final SealingKeys keys;
+
+    public SecretListResource(SealingKeys keys) {
+        this.keys = keys;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.replicated("/v1/config-secrets", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                .get(this::list));
+    }
+
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(List.of("prefix", "consistency", "min_revision", "timeout"));
+        KeyRange range = KeyRange.prefix(params.bound("prefix").orElse(Bytes.EMPTY));
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            JsonWriter json = new JsonWriter(1 << 10).object();
+            json.name("revision").number(read.revision()).name("keys").array();
+            keys.ids().forEach(json::text);
+            json.endArray().name("items").array();
+            StoredSecret.forEach(read.view(), range, secret -> write(json, secret));
+            return read.mark(Answer.json(200, json.endArray().end()));
+        }
+    }
+
+    private void write(JsonWriter json, StoredSecret secret) {
+        if (json.size() > RESPONSE_BYTES_MAX) {
+            throw Problem.of(
+                    ProblemType.ANSWER_TOO_LARGE,
+                    "prefix",
+                    "The list has more than " + RESPONSE_BYTES_MAX + " bytes; ask for a longer prefix.");
+        }
+        json.object().name("path").text(secret.path().toString());
+        json.name("mod_revision").number(secret.revision());
+        json.name("staged").bool(secret.isStaged()).name("keys").array();
+        secret.keyIds().forEach(json::text);
+        json.endArray();
+        secret.problem(keys).ifPresent(problem -> json.name("problem").text(problem));
+        json.end();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.parley.http.api.spring;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.LineForms;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.appconfig.Scalar;
+import dev.parley.store.data.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A merged document that Spring's server offers as {@code <applications>-<profiles>.<extension>}. Unlike Parley's own forms, the document
+ * nests at every dot of a name and has its placeholders resolved.
+ */
+record SpringFile(String applications, String profiles, ProgramForm form) {
+    private static final Map<String, ProgramForm> FORMS = Map.of(
+            "yml",
+            ProgramForm.YAML,
+            "yaml",
+            ProgramForm.YAML,
+            "json",
+            ProgramForm.TREE,
+            "properties",
+            ProgramForm.PROPERTIES);
+
+    /** A key in brackets may contain dots. */
+    private static final Pattern KEY = Pattern.compile("\\[[^\\[\\]]*+]|[^.\\[]++");
+
+    /** The remainder of a deeper name stays one key. */
+    private static final int DEPTH_MAX = 32;
+
+    static boolean hasExtension(String name) {
+        return FORMS.keySet().stream().anyMatch(extension -> name.endsWith("." + extension));
+    }
+
+    /** The profiles follow the last hyphen, as on Spring's server. */
+    static Optional<SpringFile> named(String name) {
+        int dot = name.lastIndexOf('.');
+        int hyphen = name.lastIndexOf('-', dot);
+        return Optional.ofNullable(FORMS.get(name.substring(dot + 1)))
+                .filter(form -> hyphen > 0)
+                .map(form -> new SpringFile(name.substring(0, hyphen), name.substring(hyphen + 1, dot), form));
+    }
+
+    /** Spring's server sends YAML as plain text. */
+    String mediaType() {
+        return (form == ProgramForm.YAML ? ProgramForm.PROPERTIES : form).mediaType();
+    }
+
+    byte[] render(List<ConfigLayer> layers, boolean resolvesPlaceholders) {
+        List<Scalar> stored = MergedConfig.of(layers).scalars();
+        List<Scalar> scalars = resolvesPlaceholders ? SpringPlaceholders.resolve(stored) : stored;
+        if (form == ProgramForm.PROPERTIES) {
+            return LineForms.properties(scalars).getBytes(StandardCharsets.UTF_8);
+        }
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        scalars.stream().sorted(Comparator.comparing(Scalar::name)).forEach(scalar -> insert(root, scalar));
+        Map<String, Bytes> entries = new LinkedHashMap<>();
+        root.forEachEntry((key, value) -> entries.put(
+                PropertyNames.escape(key), Bytes.utf8(withLists(value).toString())));
+        return form.render(MergedConfig.of(List.of(new ConfigLayer("", entries))));
+    }
+
+    /** If a prefix of the name already has a value, as {@code org} may for {@code org.shop}, the remainder becomes one key beside it. */
+    private static void insert(ObjectNode root, Scalar scalar) {
+        String name = scalar.name();
+        ObjectNode parent = root;
+        int start = 0;
+        Matcher key = KEY.matcher(name);
+        for (int depth = 0;
+                depth < DEPTH_MAX && key.region(start, name.length()).lookingAt();
+                depth++) {
+            if (key.end() == name.length() || parent.path(key.group()).isValueNode()) {
+                break;
+            }
+            parent = parent.withObjectProperty(key.group());
+            start = name.charAt(key.end()) == '.' ? key.end() + 1 : key.end();
+        }
+        parent.set(name.substring(start), scalar.value());
+    }
+
+    /** Turns each object whose keys are exactly {@code [0]} to {@code [n]} into a list. */
+    private static JsonNode withLists(JsonNode value) {
+        value.properties().forEach(member -> member.setValue(withLists(member.getValue())));
+        ArrayNode list = JsonNodeFactory.instance.arrayNode();
+        while (value.has("[" + list.size() + "]")) {
+            list.add(value.get("[" + list.size() + "]"));
+        }
+        return value.isObject() && list.size() == value.size() ? list : value;
+    }
+}
