@@ -3,6 +3,7 @@ package dev.parley.http.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.backup.BackupDownload;
 import dev.parley.http.cli.backup.BackupFollower;
+import dev.parley.http.cli.backup.SecretKeyWarnings;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeUrl;
@@ -173,6 +174,7 @@ final class BackupCommand extends AskingCommand {
         json.put("file", out.toString())
                 .put("revision", Long.parseLong(revision))
                 .put("bytes", bytes);
+        SecretKeyWarnings.ofCluster(this).forEach(warning -> warn(json, warning));
         print(json, "backed up revision " + revision + ", " + bytes + " bytes, verified: " + out);
     }
 }

@@ -36,14 +36,6 @@ final class RecoverCommand extends PrintingCommand {
         super(terminal);
     }
 
-    /** With JSON output, standard error is reserved for a problem, so the result carries the warning. */
-    private void warn(ObjectNode result, String warning) {
-        result.withArrayProperty("warnings").add(warning);
-        if (!form.isJson()) {
-            terminal.err().println("warning: " + warning);
-        }
-    }
-
     @Override
     public void run() {
         try {

@@ -3,6 +3,7 @@ package dev.parley.http.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.backup.AboveOption;
 import dev.parley.http.cli.backup.RecoveryPointOptions;
+import dev.parley.http.cli.backup.SecretKeyWarnings;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
@@ -122,6 +123,7 @@ final class RestoreCommand extends PrintingCommand {
         if (restored.invalidatesTokens()) {
             warn(result, tokenWarning(restored.contents().cluster()));
         }
+        SecretKeyWarnings.ofDirectory(data).forEach(warning -> warn(result, warning));
         AboveOption.warning(summary.jump()).ifPresent(warning -> warn(result, warning));
 
         List<String> lines = new ArrayList<>();
@@ -146,14 +148,6 @@ final class RestoreCommand extends PrintingCommand {
         return all.size() <= NAMES_SHOWN_MAX
                 ? String.join(", ", all)
                 : names(all.subList(0, NAMES_SHOWN_MAX)) + " and " + (all.size() - NAMES_SHOWN_MAX) + " more";
-    }
-
-    /** With JSON output, standard error is reserved for a problem, so the result carries the warning. */
-    private void warn(ObjectNode result, String warning) {
-        result.withArrayProperty("warnings").add(warning);
-        if (!form.isJson()) {
-            terminal.err().println("warning: " + warning);
-        }
     }
 
     @Override

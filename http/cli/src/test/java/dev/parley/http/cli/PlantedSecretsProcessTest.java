@@ -228,6 +228,7 @@ final class PlantedSecretsProcessTest {
                 "PARLEY_CA_FILE", data.resolve("pki/ca.pem").toString(),
                 "PARLEY_ACCESS_FILE", data.resolve("admin.access").toString());
         run(0, environment, "backup", "--out=backup", "--key-file=backup.key");
+        assertTrue(places.values().stream().anyMatch(output -> output.contains("secrets need the key")));
         run(1, environment, "verify", "backup", "--key-file=other.key");
         run(1, environment, "verify", "backup", "--key-file=no.key");
         places.put("backup", Files.readString(directory.resolve("backup"), StandardCharsets.ISO_8859_1));

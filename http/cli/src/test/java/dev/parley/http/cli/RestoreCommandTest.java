@@ -63,6 +63,12 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void aRestoreNamesTheKeyThatItsSecretsNeed() throws IOException {
+        String warning = restore("cdb01ceb", "sealed", "").errors();
+        assertTrue(warning.matches("(?s).*secrets need the key [0-9a-f]{12}, which is not in the backup.*"), warning);
+    }
+
+    @Test
     void aRestoreSaysWhatWillStartAndACopyStartsNothing() throws IOException {
         String plain = restore(WITH_TOKENS, "plain", "").output();
         assertTrue(plain.contains("will call these hooks") && plain.contains("(--copy stops them): beat"), plain);

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
-import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
@@ -39,13 +38,11 @@ public abstract class PrintingCommand implements Runnable {
         terminal.out().println(form.isJson() ? json.get() : Fields.text(found.get()));
     }
 
-    /** Adds warnings to a result. They also go to standard error, unless JSON output reserves that stream for a problem. */
-    protected final void addWarnings(ObjectNode result, List<String> warnings) {
-        for (String warning : warnings) {
-            result.withArrayProperty("warnings").add(warning);
-            if (!form.isJson()) {
-                terminal.err().println("warning: " + warning);
-            }
+    /** Adds a warning to a result. It also goes to standard error, unless JSON output reserves that stream for a problem. */
+    protected final void warn(ObjectNode result, String warning) {
+        result.withArrayProperty("warnings").add(warning);
+        if (!form.isJson()) {
+            terminal.err().println("warning: " + warning);
         }
     }
 
