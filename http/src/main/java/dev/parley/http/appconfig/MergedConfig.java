@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.Property.Source;
 import dev.parley.http.message.JsonReader;
+import dev.parley.store.config.Spellings;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * PropertyNames#areMapKeys the keys of a map} merge like other members.
  */
 public final class MergedConfig {
-    /** Part of every {@code ETag}. Raise it in a release in which some form gives another body for the same layers. */
-    public static final int RULES_VERSION = 2;
 
     private final Map<String, Property> byName = new TreeMap<>();
 
@@ -40,6 +40,7 @@ public final class MergedConfig {
 
     private final ExpansionBudget budget = new ExpansionBudget();
     private boolean dependsOnEntryOrder;
+    private boolean extendsNumberedMap;
 
     private MergedConfig() {}
 
@@ -67,6 +68,7 @@ public final class MergedConfig {
         });
         List<Property> added = definitions.subList(first, definitions.size());
         Set<String> extended = mapsExtendedBy(added);
+        extendsNumberedMap |= !extended.isEmpty();
         added.forEach(property -> add(property.name(), property.json(), property.source(), extended));
     }
 
@@ -151,6 +153,20 @@ public final class MergedConfig {
     /** Whether two entries of one layer define the same name, so that the order of the layer's entries decided the result. */
     public boolean dependsOnEntryOrder() {
         return dependsOnEntryOrder;
+    }
+
+    /**
+     * Whether a release below format level 10 may render another body from the same layers. Names that share a variable do not count, because
+     * those releases refuse to render them.
+     */
+    public boolean differsFromFormerReleases() {
+        Set<String> settings =
+                byName.keySet().stream().map(PropertyNames::withoutIndex).collect(Collectors.toSet());
+        return extendsNumberedMap
+                || settings.stream().map(Spellings::relaxed).distinct().count() < settings.size()
+                || settings.stream()
+                        .anyMatch(name -> ConfigVariables.isKeptInFile(name) && !name.equals(Spellings.variable(name)))
+                || shape().dropsOrMovesProperties();
     }
 
     /** The properties nested by their keys, each spelled as in the weakest layer that defines it. */

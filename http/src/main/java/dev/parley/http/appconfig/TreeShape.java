@@ -118,6 +118,13 @@ final class TreeShape {
         return visible;
     }
 
+    boolean dropsOrMovesProperties() {
+        return !clashes.isEmpty()
+                || (!nulls.isEmpty()
+                        && visible.entrySet().stream()
+                                .anyMatch(placed -> !placed.getKey().equals(spelling.apply(placed.getValue()))));
+    }
+
     ConfigTree tree() {
         return ConfigTree.of(Maps.transformValues(visible, Property::json));
     }

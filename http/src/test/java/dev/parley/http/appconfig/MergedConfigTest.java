@@ -96,6 +96,18 @@ class MergedConfigTest {
         assertEquals(lines.replace(' ', '\n') + "\n", render(form, merge(layers)));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {'db/pool':1,'port':1,'a':null};{'db.pool':2,'B_C':[1]} | false
+        {'p[404]':1};{'p[503]':2}                               | true
+        {'p/max-size':1};{'p/maxSize':2}                        | true
+        {'http_proxy':1}                                        | true
+        {'tls/key':1};{'tls':false}                             | true
+        """)
+    void onlyLayersThatFormerReleasesRenderDifferentlyNeedAnotherTag(String layers, boolean differs) {
+        assertEquals(differs, merge(layers).differsFromFormerReleases());
+    }
+
     @Test
     void listsAndObjectsAreSpelledOutForPrograms() {
         MergedConfig merged =

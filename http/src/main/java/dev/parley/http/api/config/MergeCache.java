@@ -6,8 +6,8 @@ import com.google.common.primitives.Ints;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 
 /**
  * Remembers recent merges, because a change makes every instance of an application read the same layers at the same moment. Thread-safe.
@@ -125,13 +124,18 @@ final class MergeCache {
                 .map(layer -> Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer.prefix()))))
                 .toList();
         var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
-        return new Result(layers, etag(merged.layers()), needs, withSecrets, merged.heapBytes());
+        return new Result(layers, etag(merged), needs, withSecrets, merged.heapBytes());
     }
 
-    /** Nodes that merge by different rules give different bodies for the same layers, so their tags must differ during an upgrade. */
-    private static String etag(List<ConfigLayer> layers) {
-        var rules = new ConfigLayer("rules " + MergedConfig.RULES_VERSION, Map.of());
-        return DigestReads.digest(
-                Stream.concat(Stream.of(rules), layers.stream()).toList());
+    /** During a rolling upgrade, an old and a new node must not give the same tag to different bodies. */
+    private static String etag(LayerReader.Merged merged) {
+        List<ConfigLayer> hashed = new ArrayList<>(merged.layers());
+        // Former releases differ in when Spring's route makes the default profile's source conditional.
+        boolean hasDefault = hashed.stream()
+                .anyMatch(layer -> LayerNames.profileOf(layer.prefix()).equals(LayerNames.DEFAULT));
+        if (hasDefault || merged.config().differsFromFormerReleases()) {
+            hashed.add(new ConfigLayer("merged as of format level 10", Map.of()));
+        }
+        return DigestReads.digest(hashed);
     }
 }
