@@ -28,7 +28,7 @@ final class ReleasedDataPermissions {
                         .status());
     }
 
-    static String[] as(String user) {
+    private static String[] as(String user) {
         byte[] credentials = (user + ":password-of-" + user).getBytes(StandardCharsets.UTF_8);
         return new String[] {"Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials)};
     }

@@ -177,7 +177,11 @@ final class ReleasedDataUpgradeTest {
 
     /** Node 2 forgets a write and forms a majority with node 3, which missed that write. Only node 1 still has it. */
     private void aVoterFromBeforeTheUpgradeCannotSplitTheCluster(String today) throws IOException {
-        String[] admin = ReleasedDataPermissions.as("ann");
+        // A node that has not joined its cluster cannot check the permissions of users.
+        String[] admin = {
+            "Parley-Cluster-Secret",
+            Files.readString(directory.resolve("secret")).strip()
+        };
         running[3].close();
         ReleasedDataNode.await(
                 "write",

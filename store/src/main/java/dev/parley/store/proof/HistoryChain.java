@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
+import java.util.zip.CRC32;
 
 /**
  * The identity of a history: a hash that is chained through the log's entries, and stored with the state that those entries produced.
@@ -88,7 +88,8 @@ public record HistoryChain(Head head, List<Term> terms) {
     }
 
     private static int checksum(Bytes content) {
-        var crc = new CRC32C();
+        // An entry ends with its own CRC-32C, so that polynomial would map all entries to few values.
+        var crc = new CRC32();
         crc.update(content.unsafeArray());
         return (int) crc.getValue();
     }

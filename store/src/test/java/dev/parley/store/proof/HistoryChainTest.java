@@ -2,9 +2,14 @@ package dev.parley.store.proof;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LogEntry;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.proof.HistoryChain.Relation;
+import java.util.HashSet;
 import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class HistoryChainTest {
@@ -94,11 +99,22 @@ final class HistoryChainTest {
         assertRelation(Relation.UNKNOWN, HistoryChain.EMPTY, current);
     }
 
+    @Test
+    void anEntrysOwnChecksumDoesNotWeakenTheHash() {
+        var random = new Random(3);
+        Set<Long> hashes = new HashSet<>();
+        for (int count = 0; count < 3_000; count++) {
+            Bytes entry = EntryCodec.encode(new LogEntry.Open(new UUID(0, random.nextLong()), "n1"));
+            hashes.add(HistoryChain.EMPTY.append(1, 0, entry, true, 0).head().hash());
+        }
+        assertEquals(3_000, hashes.size());
+    }
+
     /** A release that hashed differently would see conflicts during every rolling upgrade. */
     @Test
     void theHashIsPartOfTheStoredFormat() {
         assertEquals(
-                0xdee3e0454b45ae3dL,
+                0xe9b4bd9f2d0c8a10L,
                 append(HistoryChain.EMPTY, "123456789", true, 0).head().hash());
     }
 }

@@ -80,6 +80,7 @@ final class DisasterTest {
         stop(1);
         assertTrue(recover(1).contains("the last revision is " + revision));
         assertRefused(1, peers(1), "still runs with other data");
+        awaitWrite(2, "after-a-recovery-that-never-started");
         assertTrue(assertThrows(StartFailure.class, () -> joining(1, 2))
                 .getMessage()
                 .contains("without --join"));
@@ -135,9 +136,11 @@ final class DisasterTest {
         assertEquals(503, client.get(httpPort(1), "/v1/kv/k0?consistency=stale").status());
         awaitWrite(3, "still-serving");
         String advice = run(1, "doctor", "--endpoint", url(3));
-        assertTrue(advice.contains("n1 (not serving) alone has its revisions " + (common + 1) + " to "), advice);
+        assertTrue(advice.contains("n1 (not serving) alone has revisions " + (common + 1) + " to "), advice);
 
         stopAll();
+        assertEquals(acknowledged.subList(10, 20), keysIn(runAdvice(advice, "on n1: parley extract")));
+        assertEquals(List.of("forked", "still-serving"), keysIn(runAdvice(advice, "on n3: parley extract")));
         runAdvice(advice, "on n1: parley recover");
         start(1, peers(1));
         assertNothingLost(1);
@@ -175,6 +178,15 @@ final class DisasterTest {
         start(1, joining(1, 2));
         assertNothingLost(1);
         ParleyProcess.await("the end of the alarm", () -> !status(2).has("history_conflicts"));
+    }
+
+    private static List<String> keysIn(String extract) {
+        return extract.lines()
+                .filter(line -> line.startsWith("{"))
+                .map(line -> Endpoint.readJson(line.getBytes(StandardCharsets.UTF_8))
+                        .at("/put/key")
+                        .asText())
+                .toList();
     }
 
     private void saveCopy(int node) throws IOException {

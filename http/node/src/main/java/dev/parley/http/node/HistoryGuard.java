@@ -107,7 +107,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
 
     /** Returns false while the node has to wait. */
     private boolean checkStart() {
-        probes.send(parts.own().report(), urls()).join();
+        probes.send(parts.own().report(), urls()).done().join();
         if (parts.store().log().isEmpty()) {
             leaveReplacedEnsemble();
             return true;
@@ -148,14 +148,15 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
     /** Waits only for a majority of the voters, so that a failed leader does not delay its own replacement. */
     private boolean mayJoinQuorum() {
         HistoryReport own = parts.own().report();
-        long begun = runtime.nanos();
-        if (!own.chain().isEmpty()) {
-            CompletableFuture<Void> answered = probes.send(own, urls());
-            while (!answered.isDone()
-                    && !HistoryRule.confirmsQuorum(own, probes.since(begun))
-                    && runtime.stop().of(ANSWER_POLL)) {}
-        }
-        if (judge(Intent.JOIN_QUORUM).isEmpty() && !stopped.isDone()) {
+        HistoryProbes.Round round = probes.send(own, own.chain().isEmpty() ? Set.of() : urls());
+        while (!round.done().isDone()
+                && !HistoryRule.confirmsQuorum(own, round.answers())
+                && runtime.stop().of(ANSWER_POLL)) {}
+        List<HistoryReport> answers = List.copyOf(round.answers());
+        if (new HistoryRule(parts.own().report(), answers)
+                        .decide(Intent.JOIN_QUORUM)
+                        .isEmpty()
+                && !stopped.isDone()) {
             return true;
         }
         runtime.stop().of(RETRY_PAUSE);
@@ -180,7 +181,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
         probes.since(runtime.nanos() - INTERVAL.toNanos())
                 .forEach(report -> silent.remove(report.sender().url()));
         if (!silent.isEmpty()) {
-            probes.send(parts.own().report(), silent).join();
+            probes.send(parts.own().report(), silent).done().join();
         }
         judge(Intent.CONTINUE).ifPresent(this::stop);
         if (!stopped.isDone()) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -75,20 +76,37 @@ final class HistoryProbes implements AutoCloseable {
                 .toList();
     }
 
-    /** Probes all URLs at once. The result completes when each probe has been answered or has failed. */
-    CompletableFuture<Void> send(HistoryReport own, Collection<String> urls) {
+    /**
+     * The probes of one {@link #send}.
+     *
+     * @param answers grows as answers arrive. Unlike a probe from another node, which may have waited in a socket while this process was
+     *     paused, an answer is never older than the round.
+     * @param done completes when each probe has been answered or has failed
+     */
+    record Round(Collection<HistoryReport> answers, CompletableFuture<Void> done) {}
+
+    /** Probes all URLs at once. */
+    Round send(HistoryReport own, Collection<String> urls) {
         Map<String, String> headers = Map.of(InternalAnswers.HISTORY_HEADER, own.encode());
-        return CompletableFuture.allOf(urls.stream()
+        Collection<HistoryReport> answers = new ConcurrentLinkedQueue<>();
+        CompletableFuture<?>[] probes = urls.stream()
                 .map(url -> CompletableFuture.runAsync(
-                        () -> connections().ifPresent(http -> probe(http, url, headers)), Thread::startVirtualThread))
-                .toArray(CompletableFuture<?>[]::new));
+                        () -> connections()
+                                .flatMap(http -> probe(http, url, headers))
+                                .ifPresent(answers::add),
+                        Thread::startVirtualThread))
+                .toArray(CompletableFuture<?>[]::new);
+        return new Round(answers, CompletableFuture.allOf(probes));
     }
 
-    private void probe(HttpClient http, String url, Map<String, String> headers) {
+    private Optional<HistoryReport> probe(HttpClient http, String url, Map<String, String> headers) {
         if (client.get(http, url, InternalApi.FRESHNESS, headers) instanceof PeerClient.Reply.Answer(var answer)) {
-            remember(HistoryReport.decode(answer.path("history").asText())
-                    .orElseGet(() -> ofEarlierRelease(http, url, answer)));
+            HistoryReport report = HistoryReport.decode(answer.path("history").asText())
+                    .orElseGet(() -> ofEarlierRelease(http, url, answer));
+            remember(report);
+            return Optional.of(report);
         }
+        return Optional.empty();
     }
 
     /** Earlier releases have no chain, and announce a recovery even if it never starts, so only a ready node is believed. */

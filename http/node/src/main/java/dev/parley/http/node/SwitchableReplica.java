@@ -85,7 +85,7 @@ final class SwitchableReplica implements Replica {
         enter(former -> new Stage.Open(replica));
     }
 
-    /** Refuses all requests until the next stage. The tables stay visible, so that operators can authenticate and read the status. */
+    /** Refuses all requests until the next stage. The tables stay visible for the status and for access control. */
     void suspend(String problem, StateStore store) {
         enter(former -> new Stage.Conflicted(problem, store, false));
     }

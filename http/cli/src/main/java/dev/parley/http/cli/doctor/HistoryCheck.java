@@ -61,7 +61,7 @@ public final class HistoryCheck {
         String holdings(long common) {
             return "the history of " + nodes + (active ? " (active)" : " (not serving)")
                     + (revision > common
-                            ? " alone has its revisions " + (common + 1) + " to " + revision
+                            ? " alone has revisions " + (common + 1) + " to " + revision
                             : " has no later revision");
         }
     }
