@@ -351,6 +351,7 @@ final class ConfigFilesCommandTest {
         failsWithoutAChange(64, "c.env: the path", "apply", write("c.env", "K".repeat(1_024) + "=1"));
         failsWithoutAChange(64, "comes from c.env", "apply", write("c.env", "K=" + "v".repeat(1_000_000)));
         failsWithoutAChange(64, "10001 changes", "apply", write("c.env", variables(10_001)));
+        assertEquals("", config("plan", all + "/c.env").out());
     }
 
     private static String variables(int count) {

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.files.format.Diagnostics;
 import dev.parley.http.node.config.ConfigException;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +22,9 @@ import java.util.stream.Collectors;
  * @param skipped the files and folders that were not read
  */
 record FileSet(List<FileLayer> layers, Map<String, Schema> schemas, List<String> skipped) {
+    /** Many Helm charts use this alias of the newest draft. Nodes do not know it, but assume the newest draft if none is named. */
+    private static final Pattern ANY_DRAFT = Pattern.compile("https?://json-schema\\.org/schema#?");
+
     /** The schema for the whole of an application, from a file such as {@code orders.schema.json}. */
     record Schema(String file, JsonNode schema) {}
 
@@ -51,9 +56,12 @@ record FileSet(List<FileLayer> layers, Map<String, Schema> schemas, List<String>
             throw diagnostics.error(
                     "a schema applies to all profiles; put " + application + ".schema.json beside the base file");
         }
-        JsonNode schema = file.format().parse(file.content(), diagnostics).stream()
+        ObjectNode schema = file.format().parse(file.content(), diagnostics).stream()
                 .findFirst()
                 .orElseThrow(() -> diagnostics.error("the schema is empty"));
+        if (ANY_DRAFT.matcher(schema.path("$schema").asText()).matches()) {
+            schema.remove("$schema");
+        }
         Schema other = schemas.put(application, new Schema(file.name(), schema));
         if (other != null) {
             throw diagnostics.error(application + " has a second schema, " + other.file());

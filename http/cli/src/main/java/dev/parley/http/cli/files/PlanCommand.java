@@ -19,6 +19,10 @@ public final class PlanCommand extends FilesCommand {
     @Override
     public void run() {
         FilePlan plan = plan();
+        if (plan.hasChanges()) {
+            // A plan that exceeds the limits of a release is refused before its many lines are printed.
+            plan.release(plan.revision());
+        }
         try {
             if (plan.hasChanges()) {
                 dryRun(plan, plan.revision());

@@ -152,11 +152,13 @@ final class FileOptionsTest {
 
     @Test
     void aSchemaFillsNoLayer() throws IOException {
-        create("a.schema.json b/values.schema.json");
+        create("a.schema.json");
+        write("b/values.schema.json", "{\"$schema\": \"http://json-schema.org/schema#\", \"type\": \"object\"}");
 
         FileSet found = read("./ --folders app");
 
         assertEquals(Set.of("a", "b"), found.schemas().keySet());
+        assertEquals("{\"type\":\"object\"}", found.schemas().get("b").schema().toString());
         assertEquals(List.of(), found.layers());
     }
 
