@@ -350,8 +350,9 @@ final class ConfigFilesCommandTest {
         failsWithoutAChange(64, "--stage must be", "apply", file, "--stage", "5%");
         failsWithoutAChange(64, "c.env: the path", "apply", write("c.env", "K".repeat(1_024) + "=1"));
         failsWithoutAChange(64, "comes from c.env", "apply", write("c.env", "K=" + "v".repeat(1_000_000)));
-        failsWithoutAChange(64, "10001 changes", "apply", write("c.env", variables(10_001)));
-        assertEquals("", config("plan", all + "/c.env").out());
+        failsWithoutAChange(64, "c.env: at least 10001 changes", "apply", write("c.env", variables(10_001)));
+        Result together = config("plan", write("c.env", variables(10_000)), file);
+        assertTrue(together.out().isEmpty() && together.err().contains("make 10001 changes"), together::err);
     }
 
     private static String variables(int count) {

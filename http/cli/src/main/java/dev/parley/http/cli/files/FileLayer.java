@@ -53,6 +53,10 @@ public final class FileLayer {
         settings.remove(setting);
     }
 
+    int settingCount() {
+        return settings.size();
+    }
+
     boolean isEmpty() {
         return settings.isEmpty();
     }

@@ -5,6 +5,8 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.node.config.ConfigException;
+import dev.parley.store.data.Limits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +54,12 @@ final class LayerDiff {
         this.files = files;
         this.stored = stored;
         this.prune = prune;
+        // Comparing a huge file takes seconds, so a file that cannot fit is refused first.
+        long writes = stored.writesAtLeast(files.settingCount());
+        if (writes > Limits.CHANGES_PER_PROPOSAL_MAX) {
+            throw new ConfigException(files.origin() + ": at least " + writes
+                    + " changes are needed, but a release holds at most " + Limits.CHANGES_PER_PROPOSAL_MAX);
+        }
         StoredSpelling spelling = new StoredSpelling(files, stored);
         wanted = spelling.wanted();
         listConflicts = spelling.listConflicts();

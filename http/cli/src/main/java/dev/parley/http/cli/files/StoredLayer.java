@@ -47,6 +47,20 @@ final class StoredLayer {
         return values;
     }
 
+    /** A lower bound for the writes that this many settings need. An entry that is an object can take any number of them in one write. */
+    long writesAtLeast(int settings) {
+        return objects.isEmpty()
+                ? settings
+                        - values.values().stream()
+                                .mapToLong(StoredLayer::leaves)
+                                .sum()
+                : 0;
+    }
+
+    private static long leaves(JsonNode value) {
+        return Math.max(1, value.valueStream().mapToLong(StoredLayer::leaves).sum());
+    }
+
     /** The path of the entry that holds, or would hold, the value at a path. */
     String entryOf(String path) {
         return EntryPaths.above(path, objects.keySet()).orElse(path);
