@@ -109,6 +109,10 @@ public final class Checkers {
                 "real-clients",
                 "write, watched, hold, journal; watchers miss nothing, and jobs under a lock never overlap",
                 RealClientsChecker::new);
+        add(
+                "disaster",
+                "add, read, watch, lock; a disaster loses only the newest writes, and leaves one history",
+                DisasterChecker::new);
         add("stats", "any operations; each kind succeeded at least once", StatsChecker::new);
     }
 

@@ -62,7 +62,8 @@ final class SetChecker implements Checker {
         }
     }
 
-    private static List<Finding> check(String key, List<Operation> operations) {
+    /** Checks the adds and reads of one set. */
+    static List<Finding> check(String key, List<Operation> operations) {
         Map<Json, Step> adds = new LinkedHashMap<>();
         List<SetView> views = new ArrayList<>();
         List<Finding> findings = new ArrayList<>();

@@ -132,10 +132,22 @@ final class RunCommand implements Callable<Integer> {
             throw Usage.error(
                     spec, "--endpoints is somebody's cluster, so that --nemesis cannot be used together with it");
         }
+        faults.forEach(this::checkDisaster);
         runner.checkApis(spec, api.chosen());
         api.check(spec, workload);
         return Usage.check(spec, () -> new Plan(workload, faults, time, clients, rate, seed.seed(), timeout))
                 .by(api.chosen());
+    }
+
+    private void checkDisaster(String fault) {
+        if (Faults.isDisaster(fault)) {
+            if (!workload.equals(Workloads.DISASTER)) {
+                throw Usage.error(
+                        spec, fault + " loses acknowledged writes, so it needs --workload " + Workloads.DISASTER);
+            }
+        } else if (Faults.single(List.of(fault)).stream().anyMatch(Faults::isDisaster)) {
+            throw Usage.error(spec, "the faults " + fault + " cannot happen at once; separate them with a comma");
+        }
     }
 
     private String command(Plan plan) {

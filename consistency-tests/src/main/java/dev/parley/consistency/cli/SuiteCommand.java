@@ -71,7 +71,8 @@ final class SuiteCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "GROUP",
             description =
-                    "With --full, run only these groups: process, network, clock, disk, membership, voters, secure.")
+                    "With --full, run only these groups: process, network, clock, disk, membership, voters, secure,"
+                            + " old-copy, lost-majority.")
     private List<String> groups = List.of();
 
     @Option(
@@ -148,7 +149,8 @@ final class SuiteCommand implements Callable<Integer> {
     private List<SuiteRun> chosen(List<SuiteRun> all) {
         List<SuiteRun> chosen = all.stream()
                 .filter(run -> workloads.isEmpty() || workloads.contains(run.workload()))
-                .filter(run -> runner.hasEmbeddedEnsembleInContainers() || !(run.changesVoters() || run.isSecure()))
+                .filter(run -> runner.hasEmbeddedEnsembleInContainers()
+                        || !(run.changesVoters() || run.isDisaster() || run.isSecure()))
                 .filter(run -> groups.isEmpty() || groups.contains(run.group()))
                 .filter(run ->
                         !runner.usesProcesses() || extent.quick || run.group().equals("process"))

@@ -47,6 +47,15 @@ public interface Cluster extends AutoCloseable {
         throw new ClusterException("the network of " + describe() + " cannot be made slow");
     }
 
+    /**
+     * Runs {@code parley} in the data directory of a node that is down, and returns its standard output.
+     *
+     * @throws ClusterException when the command fails, or this kind of cluster cannot run it
+     */
+    default String runTool(Machine machine, List<String> arguments) {
+        throw new ClusterException("no offline tool can be run on " + describe());
+    }
+
     /** Returns how the cluster is run, in a few words for the report. */
     String describe();
 

@@ -43,9 +43,9 @@ public final class Docker implements Cluster {
     private static final String OVERLAY = "/opt/parley/overlay";
 
     /** The entry point of the image with another class path. */
-    private static final String WRONG_NODE = "exec java --enable-native-access=ALL-UNNAMED"
+    private static final String WRONG_PARLEY = "exec java --enable-native-access=ALL-UNNAMED"
             + " --sun-misc-unsafe-memory-access=allow -Djava.net.preferIPv4Stack=true $PARLEY_JAVA_OPTIONS -cp "
-            + OVERLAY + ":/opt/parley/parley.jar dev.parley.http.cli.Main node";
+            + OVERLAY + ":/opt/parley/parley.jar dev.parley.http.cli.Main \"$@\"";
 
     /**
      * Between containers, Linux grows send buffers to megabytes. With the smaller buffers of a quiet link between machines, a large write to a
@@ -223,7 +223,8 @@ public final class Docker implements Cluster {
                 .withExposedPorts(HTTP_PORT)
                 .withCreateContainerCmdModifier(command -> {
                     configure(command, name, address, port, binds);
-                    kind.overlay().ifPresent(overlay -> command.withEntrypoint("sh", "-c", WRONG_NODE));
+                    kind.overlay().ifPresent(overlay -> command.withEntrypoint("sh", "-c", WRONG_PARLEY, "parley")
+                            .withCmd("node"));
                 })
                 .waitingFor(new StartedIsEnough());
         return new DockerMachine(name, URI.create(scheme + "127.0.0.1:" + port), address, disk, container, security);
@@ -345,6 +346,20 @@ public final class Docker implements Cluster {
         if (smallDisks) {
             Shell.run(List.of("umount", machine.disk().toString()));
         }
+    }
+
+    @Override
+    public String runTool(Machine machine, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("docker", "run", "--rm", "--network", "none"));
+        command.addAll(List.of("--volume", directory.resolve(machine.name()) + ":/var/lib/parley"));
+        if (kind.overlay().isPresent()) {
+            command.addAll(List.of("--volume", kind.overlay().get() + ":" + OVERLAY + ":ro"));
+            command.addAll(List.of("--entrypoint", "sh", kind.image(), "-c", WRONG_PARLEY, "parley"));
+        } else {
+            command.add(kind.image());
+        }
+        command.addAll(arguments);
+        return Shell.output(command);
     }
 
     @Override

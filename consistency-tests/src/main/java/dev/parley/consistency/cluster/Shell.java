@@ -1,10 +1,14 @@
 package dev.parley.consistency.cluster;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Runs commands on this machine, for up to 60 s each. */
 final class Shell {
@@ -21,7 +25,10 @@ final class Shell {
 
     /** Runs a command and returns its output. Throws a {@link ClusterException} when it fails. */
     static String run(List<String> command) {
-        Ended ended = end(command);
+        return check(command, end(command));
+    }
+
+    private static String check(List<String> command, Ended ended) {
         if (ended.exit() != 0) {
             throw new ClusterException(command + " failed with " + ended.exit() + ": "
                     + ended.output().strip());
@@ -29,13 +36,34 @@ final class Shell {
         return ended.output();
     }
 
+    /** As {@link #run}, but returns only the standard output, which warnings could otherwise interrupt in the middle of a line. */
+    static String output(List<String> command) {
+        try {
+            Path output = Files.createTempFile("parley-output", ".txt");
+            try {
+                check(
+                        command,
+                        end(new ProcessBuilder(command).redirectOutput(output.toFile()), Process::getErrorStream));
+                return Files.readString(output);
+            } finally {
+                Files.delete(output);
+            }
+        } catch (IOException failed) {
+            throw new ClusterException("the output of " + command + " could not be read", failed);
+        }
+    }
+
     /** Runs a command and returns its result, also when it fails. */
     static Ended end(List<String> command) {
+        return end(new ProcessBuilder(command).redirectErrorStream(true), Process::getInputStream);
+    }
+
+    private static Ended end(ProcessBuilder builder, Function<Process, InputStream> captured) {
+        List<String> command = builder.command();
         try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            Process process = builder.start();
             process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(captured.apply(process).readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new ClusterException(command + " did not end within " + TIMEOUT.toSeconds() + " s");

@@ -11,6 +11,9 @@ public interface Fault {
     /** What the cluster must be able to have done to it. */
     Ability needs();
 
+    /** Called before the first {@link #begin}, for faults whose steps depend on the clients' progress. */
+    default void attach(FaultJournal journal) {}
+
     /**
      * Makes things go wrong. Returns what was done to whom, for people, such as {@code n2} or {@code n1 | n2 n3}.
      *

@@ -87,6 +87,11 @@ public final class Faults {
                 () -> new DiskDamage(Damage.WIPE_ZOOKEEPER));
         add("flip-chat", "nine bytes of a node's chat journal change", () -> new DiskDamage(Damage.FLIP_CHAT));
         add("flip-byte", "one byte of a table file changes", () -> new DiskDamage(Damage.FLIP_BYTE));
+        add(
+                "old-copy",
+                "a voter's directory is reverted to an earlier copy, and two histories meet",
+                () -> new OldCopy(Signal.values()));
+        add("lost-majority", "a majority loses its disks, and a lagging survivor is recovered", LostMajority::new);
     }
 
     private Faults() {}
@@ -127,6 +132,11 @@ public final class Faults {
         return single(names).stream()
                 .anyMatch(
                         Set.of("membership", "shrink", "wipe-zookeeper", "wipe-beside-lagging", "disk-full")::contains);
+    }
+
+    /** Whether the fault of that name loses acknowledged writes. */
+    public static boolean isDisaster(String name) {
+        return named(name).filter(Disaster.class::isInstance).isPresent();
     }
 
     /** Makes the fault of that name. Two names joined by {@code +} are both faults at once. */

@@ -220,7 +220,7 @@ final class Partition implements Fault {
         cuts.clear();
     }
 
-    private static String names(List<Machine> machines) {
+    static String names(List<Machine> machines) {
         return machines.stream().map(Machine::name).collect(Collectors.joining(" "));
     }
 }

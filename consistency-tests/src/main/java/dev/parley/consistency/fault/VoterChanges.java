@@ -134,7 +134,7 @@ final class VoterChanges implements Fault {
         }
     }
 
-    private static Set<String> votersSeenBy(Machine node) {
+    static Set<String> votersSeenBy(Machine node) {
         return MachineProbe.ask(node, "GET", "/v1/members?all=true&timeout=2s").member("members").items().stream()
                 .filter(member -> member.get("voter").isTrue())
                 .map(member -> member.get("id").asText())

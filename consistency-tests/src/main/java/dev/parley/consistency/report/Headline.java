@@ -10,11 +10,16 @@ final class Headline {
         return switch (finding.kind()) {
             case "not-linearizable", "out-of-order", "stale", "missing", "not-a-chain" ->
                 "A client was told something that was not true at that time";
-            case "lost", "never-shown" -> "An acknowledged write is lost";
+            case "lost", "never-shown", "destroyed" -> "An acknowledged write is lost";
             case "phantom", "phantom-value", "unexpected", "shown-though-refused", "G1a" ->
                 "A client saw a value that nobody wrote, or whose write was refused";
-            case "duplicate", "duplicate-elements", "twice", "revision-twice", "revision-again" ->
-                "Something that should be unique appeared twice";
+            case "duplicate",
+                    "duplicate-elements",
+                    "twice",
+                    "revision-twice",
+                    "revision-again",
+                    "token-again",
+                    "lease-twice" -> "Something that should be unique appeared twice";
             case "overtaken",
                     "former-leader",
                     "two-leaders",

@@ -48,6 +48,7 @@ final class FaultInjector {
     }
 
     void start() {
+        faults.values().forEach(fault -> fault.attach(context.recorder()));
         thread.start();
     }
 

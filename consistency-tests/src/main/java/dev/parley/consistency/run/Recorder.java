@@ -1,5 +1,7 @@
 package dev.parley.consistency.run;
 
+import dev.parley.consistency.fault.FaultJournal;
+import dev.parley.consistency.history.DisasterStep;
 import dev.parley.consistency.history.History;
 import dev.parley.consistency.history.HistoryEvent;
 import dev.parley.consistency.json.Json;
@@ -10,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Records the history of a run, in the order of real time. Safe for use by many threads. */
-final class Recorder {
+final class Recorder implements FaultJournal {
     private long begunNanos;
     private final List<HistoryEvent> events = new ArrayList<>();
 
@@ -77,7 +79,13 @@ final class Recorder {
         record(unanswered.process(), type, unanswered.f(), unanswered.key(), value, fields);
     }
 
-    synchronized History history(String source) {
-        return new History(source, events);
+    @Override
+    public void record(DisasterStep step, Json value) {
+        note(step.toString(), value, Map.of());
+    }
+
+    @Override
+    public synchronized History history() {
+        return new History("history.jsonl", events);
     }
 }

@@ -19,7 +19,7 @@ public record SuiteRow(SuiteRun run, Validity answer, long events, long seconds,
     /** Returns a line for a screen. */
     public String text() {
         return String.format(
-                "%-8s %-11s %-30s %-40s %6d events %4d s  %s",
+                "%-8s %-13s %-30s %-40s %6d events %4d s  %s",
                 answer, run.group(), run.name(), String.join(",", run.faults()), events, seconds, remark);
     }
 

@@ -94,6 +94,9 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
 
     private static final String SECURE_GROUP = "secure";
 
+    /** Each of these faults is a group of its own. */
+    private static final List<String> DISASTERS = List.of("old-copy", "lost-majority");
+
     public SuiteRun {
         faults = List.copyOf(faults);
         apis = List.copyOf(apis);
@@ -141,6 +144,19 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
         return group.equals(VOTERS_GROUP);
     }
 
+    /** Whether the run loses acknowledged writes, which needs containers that form an embedded ensemble. */
+    public boolean isDisaster() {
+        return DISASTERS.contains(group);
+    }
+
+    private static List<SuiteRun> withDisasters(Collection<String> workloads) {
+        return workloads.contains(Workloads.DISASTER)
+                ? DISASTERS.stream()
+                        .map(fault -> new SuiteRun(fault, Workloads.DISASTER, List.of(fault)))
+                        .toList()
+                : List.of();
+    }
+
     /** Whether the run needs containers with TLS and access control. */
     public boolean isSecure() {
         return group.equals(SECURE_GROUP);
@@ -150,10 +166,13 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
         return new SuiteRun(SECURE_GROUP, workload, List.of(faults));
     }
 
-    /** Every workload once, each with one fault, some by the API of etcd, and one while the voters change. */
+    /** Every workload once, each with one fault, some by the API of etcd, one while the voters change, and each disaster. */
     public static List<SuiteRun> quick(Collection<String> workloads) {
         List<SuiteRun> runs = new ArrayList<>();
         for (String workload : workloads) {
+            if (workload.equals(Workloads.DISASTER)) {
+                continue;
+            }
             String other = QUICK_OTHERS.get(runs.size() % QUICK_OTHERS.size());
             runs.add(
                     workload.equals("real-clients")
@@ -164,13 +183,14 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
         // Only consecutive runs share a cluster.
         runs.sort(Comparator.comparing(SuiteRun::isSecure));
         runs.addAll(withVoterChanges(workloads, "set"));
+        runs.addAll(withDisasters(workloads));
         return runs;
     }
 
     /** As {@link #quick}, with faults that need no network of their own. */
     public static List<SuiteRun> quickWithoutNetwork(Collection<String> workloads) {
         return quick(workloads).stream()
-                .filter(run -> !run.changesVoters())
+                .filter(run -> !run.changesVoters() && !run.isDisaster())
                 .map(run -> run.isSecure() || run.faults().getFirst().startsWith("partition")
                         ? new SuiteRun("quick", run.workload(), List.of("pause"), run.apis())
                         : run)
@@ -194,6 +214,7 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
         });
         workloads.forEach(workload -> runs.add(secure(workload, "vanish-zookeeper", "kill", "pause")));
         runs.addAll(withVoterChanges(workloads, "register", "set", "lock", "watch"));
+        runs.addAll(withDisasters(workloads));
         return runs;
     }
 
@@ -209,7 +230,8 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
     /** All faults of {@link #full}. */
     static List<String> faultsOfFull() {
         return Stream.concat(
-                        GROUPS.values().stream().flatMap(List::stream), Stream.of("membership", "vanish-zookeeper"))
+                        GROUPS.values().stream().flatMap(List::stream),
+                        Stream.of("membership", "vanish-zookeeper", "old-copy", "lost-majority"))
                 .toList();
     }
 }

@@ -249,7 +249,7 @@ public final class TestContext implements AutoCloseable {
     }
 
     public History history() {
-        return recorder.history("history.jsonl");
+        return recorder.history();
     }
 
     /** Judges everything that happened so far. */

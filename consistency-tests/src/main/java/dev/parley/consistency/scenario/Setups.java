@@ -11,6 +11,8 @@ import dev.parley.consistency.fault.BreakLink;
 import dev.parley.consistency.fault.Churn;
 import dev.parley.consistency.fault.DeposeLeader;
 import dev.parley.consistency.fault.Faults;
+import dev.parley.consistency.fault.OldCopy;
+import dev.parley.consistency.fault.Signal;
 import dev.parley.consistency.fault.VanishingLeader;
 import dev.parley.consistency.run.Scenario.Setup;
 import dev.parley.consistency.run.TestBed;
@@ -48,6 +50,19 @@ final class Setups {
     static Setup vanishingLeader(TestBed bed) {
         return Setup.disturbed(
                 bed.secureContainers(3, Map.of()), "vanish-zookeeper", new VanishingLeader(Duration.ZERO));
+    }
+
+    /** The returning node has its history in its tables, and the log is never trimmed, so no copy of other tables replaces them. */
+    static Setup oldCopy(TestBed bed) {
+        return Setup.disturbed(
+                bed.containers(3, Map.of("PARLEY_STORAGE_FLUSH_INTERVAL", "1h")), "old-copy", new OldCopy(Signal.TERM));
+    }
+
+    static Setup lostMajority(TestBed bed) {
+        return Setup.disturbed(
+                bed.containers(3, Map.of()),
+                "lost-majority",
+                Faults.named("lost-majority").orElseThrow());
     }
 
     /** A node misses some messages of its journal, and has later ones. */

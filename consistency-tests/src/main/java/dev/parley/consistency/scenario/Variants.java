@@ -127,7 +127,15 @@ public final class Variants {
             quick(
                     "believed-peers",
                     "a node believes a changed list of peers",
-                    scripted("edited-peers", ScriptedSetups::editedPeers)));
+                    scripted("edited-peers", ScriptedSetups::editedPeers)),
+            variant(
+                    "uncompared-histories",
+                    "nodes do not compare their histories",
+                    disaster("old-copy", Setups::oldCopy)),
+            variant(
+                    "reused-revisions",
+                    "a recovery continues at the next revision",
+                    disaster("lost-majority", Setups::lostMajority)));
 
     private Variants() {}
 
@@ -143,6 +151,11 @@ public final class Variants {
     private static Scenario listed(
             String name, String workload, Duration time, int clients, int rate, Function<TestBed, Setup> setup) {
         return new Scenario(name, Workloads.named(workload), time, clients, rate, setup);
+    }
+
+    /** The clients work until the disaster has happened once. */
+    private static Scenario disaster(String name, Function<TestBed, Setup> setup) {
+        return listed(name, Workloads.DISASTER, Duration.ofSeconds(1), 9, 120, setup);
     }
 
     private static Scenario relay(String name, Duration time, int clients, int rate, Function<TestBed, Setup> setup) {

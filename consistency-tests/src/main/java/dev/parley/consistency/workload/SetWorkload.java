@@ -33,7 +33,7 @@ final class SetWorkload implements Workload {
                 .completion(element));
     }
 
-    private static Call read(String set) {
+    static Call read(String set) {
         return new Call("read", set, Json.NULL, node -> Store.of(node)
                 .list(set + "/")
                 .then(listing -> Completion.ok(elements(listing)).with("revision", Json.of(listing.revision()))));

@@ -12,6 +12,8 @@ import java.util.function.Function;
 
 /** All workloads by name. A new workload is a class in this package and one line here. */
 public final class Workloads {
+    /** The only workload whose checker allows for faults that lose acknowledged writes. */
+    public static final String DISASTER = "disaster";
 
     /** By which APIs a workload can be done. */
     public enum Reach {
@@ -109,6 +111,10 @@ public final class Workloads {
                 "values of up to 512 KiB stay intact and are linearizable",
                 Reach.TOGETHER,
                 LargeValuesWorkload::new);
+        add(
+                DISASTER,
+                "sets, watches and locks keep their guarantees when acknowledged writes are lost",
+                DisasterWorkload::new);
     }
 
     private Workloads() {}

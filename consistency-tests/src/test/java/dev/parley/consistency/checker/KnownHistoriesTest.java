@@ -41,7 +41,7 @@ class KnownHistoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cases.json, 73", "by-definition.json, 123", "anomalies.json, 93"})
+    @CsvSource({"cases.json, 73", "by-definition.json, 123", "anomalies.json, 93", "disasters.json, 23"})
     void everySmallHistoryGetsItsVerdictAndItsAnomalies(String file, int size) throws IOException {
         List<SmallCases.Judged> cases = judge(file);
         assertEquals(size, cases.size());
@@ -58,7 +58,7 @@ class KnownHistoriesTest {
     @Test
     void everyCheckerAcceptsSomeHistoryAndRejectsAnother() throws IOException {
         List<SmallCases.Judged> cases = new ArrayList<>();
-        for (String file : List.of("cases.json", "by-definition.json", "anomalies.json")) {
+        for (String file : List.of("cases.json", "by-definition.json", "anomalies.json", "disasters.json")) {
             cases.addAll(judge(file));
         }
         Set<String> accepted = models(cases, true);

@@ -60,6 +60,7 @@ class RunTest {
                 "unique-ids",
                 "watch",
                 "singleton",
+                "disaster",
                 "convergence"
             })
     void anHonestStoreIsValid(String workload) throws InterruptedException {
@@ -90,6 +91,8 @@ class RunTest {
         "watch, STALE_READS, wrong-snapshot",
         "singleton, FORMER_INSTANCES, two-instances",
         "singleton, STALE_READS, former-instance",
+        "disaster, REVISION_TWICE, revision-twice",
+        "disaster, WATCH_TWICE, duplicate",
         "convergence, DIVERGED, diverged"
     })
     void aBrokenStoreIsInvalid(String workload, Bug bug, String kind) throws InterruptedException {

@@ -129,6 +129,8 @@ public final class StubStore implements AutoCloseable {
                 transaction(exchange, (Json.Obj) JsonParser.parse(body));
             } else if (path.equals("/v1/watch")) {
                 watch(exchange, query(exchange));
+            } else if (path.startsWith("/v1/locks/")) {
+                answer(exchange, 200, grant());
             } else if (path.equals("/v1/backup")) {
                 backup(exchange);
             } else if (path.equals("/v1/kv")) {
@@ -202,6 +204,12 @@ public final class StubStore implements AutoCloseable {
         return state.keySet().stream()
                 .filter(key -> below ? key.startsWith(name) : key.equals(name))
                 .toList();
+    }
+
+    /** Grants a lock that no other client asks for. */
+    private synchronized String grant() {
+        write(Map.of());
+        return "{\"token\":%d,\"lease\":\"%x\"}".formatted(revision, revision);
     }
 
     /** The last revision. */

@@ -36,7 +36,8 @@ class SuiteRunTest {
         assertEquals(
                 6 * WORKLOADS.size(),
                 SuiteRun.full(WORKLOADS).stream()
-                        .filter(run -> run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters())
+                        .filter(run ->
+                                run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters() && !run.isDisaster())
                         .count());
     }
 
@@ -87,6 +88,19 @@ class SuiteRunTest {
                         .map(SuiteRun::workload)
                         .toList());
         assertTrue(SuiteRun.quickWithoutNetwork(WORKLOADS).stream().noneMatch(SuiteRun::isSecure));
+    }
+
+    @Test
+    void theQuickSuiteRunsEachDisasterOnce() {
+        assertEquals(
+                Faults.all().keySet().stream()
+                        .filter(Faults::isDisaster)
+                        .map(List::of)
+                        .toList(),
+                SuiteRun.quick(WORKLOADS).stream()
+                        .filter(run -> run.workload().equals(Workloads.DISASTER))
+                        .map(SuiteRun::faults)
+                        .toList());
     }
 
     @Test
