@@ -69,7 +69,6 @@ parameters:
   revision: [integer, "Read the state as of this revision"]
   room: [text, The room to enter]
   scope: [text, "all (default), or local for the members that joined through this node"]
-  resolvePlaceholders: [boolean, "With false, leave references to other properties unresolved"]
   secrets: [text, "sealed (default), or open to get secrets as plain text"]
   start: [text, "The start of the range, inclusive"]
   state: [text, "Return only processes in this state"]
