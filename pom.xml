@@ -38,9 +38,9 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <javalin.version>7.2.3</javalin.version>
-    <!-- That of Javalin. -->
-    <jetty.version>12.1.12</jetty.version>
-    <micrometer.version>1.16.8</micrometer.version>
+    <!-- The newest patch of the minor version that Javalin uses. -->
+    <jetty.version>12.1.15</jetty.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kotlin.version>2.4.10</kotlin.version>
@@ -99,7 +99,7 @@
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>1.5.8</version>
+        <version>1.5.9</version>
         <exclusions>
           <!-- Schemas are JSON here. -->
           <exclusion>
