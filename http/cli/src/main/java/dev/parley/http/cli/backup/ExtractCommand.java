@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "extract",
         description =
-                "Prints the keys or the configuration below a prefix from a backup or from a stopped node's data directory, for"
-                        + " parley kv load or parley config apply. Starts no node. The output is complete only if the exit code is 0.")
+                "Prints the keys or the configuration below a prefix from a backup or a stopped node's data directory. The output"
+                        + " is for parley kv load or parley config apply, and is complete only if the exit code is 0. No node is started.")
 public final class ExtractCommand extends PrintingCommand {
 
     @Parameters(paramLabel = "<archive|directory>")
