@@ -13,6 +13,14 @@ public interface StateView extends MapView, AutoCloseable {
     /** The directory it reads from, which may have been replaced since. */
     UUID store();
 
+    /**
+     * A revision after which neither the configuration nor its roll-outs have changed in this state. The revision may be later than the
+     * last change, so it differs between nodes and is suitable only for caches.
+     */
+    default long configUnchangedSince() {
+        return position().revision();
+    }
+
     @Override
     void close();
 }

@@ -29,7 +29,8 @@ final class LayeredState implements StateMap, ReadThrough {
      *
      * @param active the snapshot of the active memtable at {@code position}
      */
-    private record Published(UUID store, Position position, Layers layers, Layer active, EmptyRanges empty) {}
+    private record Published(
+            UUID store, Position position, long configUnchangedSince, Layers layers, Layer active, EmptyRanges empty) {}
 
     private final BiConsumer<UUID, String> damaged;
     private volatile Published published;
@@ -39,6 +40,8 @@ final class LayeredState implements StateMap, ReadThrough {
 
     /** Whether everything written so far belongs to entries that are applied as a whole. */
     private boolean whole = true;
+
+    private boolean hasUnpublishedConfig;
 
     /**
      * @param store id of the table directory
@@ -54,7 +57,8 @@ final class LayeredState implements StateMap, ReadThrough {
 
     private static Published of(UUID store, Position position, List<Table> tables) {
         Layers layers = new Layers(new MemTable(), Optional.empty(), tables);
-        return new Published(store, position, layers, layers.active().snapshot(), new EmptyRanges());
+        return new Published(
+                store, position, position.revision(), layers, layers.active().snapshot(), new EmptyRanges());
     }
 
     private static LayeredMap newest(Published state) {
@@ -71,6 +75,7 @@ final class LayeredState implements StateMap, ReadThrough {
     @Override
     public void put(Keyspace keyspace, Key key, Version version) {
         byte[] encoded = writing().put(keyspace, key, version);
+        hasUnpublishedConfig |= keyspace == Keyspace.CONFIG || keyspace == Keyspace.CONFIG_TRAIL;
         if (version instanceof Version.Live) {
             published.empty().written(encoded);
         }
@@ -108,8 +113,15 @@ final class LayeredState implements StateMap, ReadThrough {
     /** Shows readers everything written so far, as of this position. */
     void publish(Position position) {
         Layers layers = published.layers();
+        long configUnchangedSince = hasUnpublishedConfig ? position.revision() : published.configUnchangedSince();
+        hasUnpublishedConfig = false;
         published = new Published(
-                published.store(), position, layers, layers.active().snapshot(), published.empty());
+                published.store(),
+                position,
+                configUnchangedSince,
+                layers,
+                layers.active().snapshot(),
+                published.empty());
         whole = true;
     }
 
@@ -133,6 +145,7 @@ final class LayeredState implements StateMap, ReadThrough {
                 return new TableView(
                         shown.store(),
                         shown.position(),
+                        shown.configUnchangedSince(),
                         shown.layers(),
                         shown.active(),
                         shown.empty(),
@@ -151,7 +164,13 @@ final class LayeredState implements StateMap, ReadThrough {
     void replaceLayers(Layers layers) {
         // A flush or merge can finish in the middle of an entry, whose cells a new snapshot would expose.
         Layer active = whole ? layers.active().snapshot() : published.active();
-        replace(new Published(published.store(), published.position(), layers, active, published.empty()));
+        replace(new Published(
+                published.store(),
+                published.position(),
+                published.configUnchangedSince(),
+                layers,
+                active,
+                published.empty()));
     }
 
     /** Goes on with another state, see the constructor. Open views keep the former one. */

@@ -20,6 +20,7 @@ import java.util.function.Function;
 final class TableView implements StateView {
     private final UUID store;
     private final Position position;
+    private final long configUnchangedSince;
     private final Layers layers;
     private final LayeredMap map;
     private final Consumer<String> damaged;
@@ -32,9 +33,17 @@ final class TableView implements StateView {
      * @param empty of the state that they hold
      * @param damaged told of what does not verify
      */
-    TableView(UUID store, Position position, Layers layers, Layer active, EmptyRanges empty, Consumer<String> damaged) {
+    TableView(
+            UUID store,
+            Position position,
+            long configUnchangedSince,
+            Layers layers,
+            Layer active,
+            EmptyRanges empty,
+            Consumer<String> damaged) {
         this.store = store;
         this.position = position;
+        this.configUnchangedSince = configUnchangedSince;
         this.layers = layers;
         this.damaged = damaged;
         this.map = new LayeredMap(layers.withActive(active), position.revision(), empty);
@@ -48,6 +57,11 @@ final class TableView implements StateView {
     @Override
     public UUID store() {
         return store;
+    }
+
+    @Override
+    public long configUnchangedSince() {
+        return configUnchangedSince;
     }
 
     private <T> T read(Function<LayeredMap, T> reading) {

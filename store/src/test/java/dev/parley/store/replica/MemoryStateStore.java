@@ -1,7 +1,9 @@
 package dev.parley.store.replica;
 
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.ReadThrough;
+import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.log.LogIndex;
 import dev.parley.store.storage.StateStore;
@@ -138,6 +140,19 @@ public final class MemoryStateStore implements StateStore {
     public void close() {}
 
     private record View(MemoryMap map, Position position, UUID store) implements StateView, ReadThrough {
+        @Override
+        public long configUnchangedSince() {
+            long since = position.revision();
+            while (map.revision(since).filter(View::changesOnlyKeys).isPresent()) {
+                since--;
+            }
+            return since;
+        }
+
+        private static boolean changesOnlyKeys(RevisionRecord record) {
+            return record.changes().stream().allMatch(change -> change.keyspace() == Keyspace.KV);
+        }
+
         @Override
         public MapView source() {
             return map;

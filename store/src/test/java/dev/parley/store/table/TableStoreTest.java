@@ -55,6 +55,27 @@ final class TableStoreTest {
     }
 
     @Test
+    void onlyTheConfigurationAndItsRolloutsOutdateCachesOfTheConfiguration() {
+        long entry = 0;
+        try (TableStore store = open(EAGER)) {
+            for (Keyspace keyspace : List.of(Keyspace.CONFIG, Keyspace.CONFIG_TRAIL)) {
+                long changed = ++entry;
+                store.map().put(keyspace, Key.of("a"), new Version.Live(changed, changed, 1, 0, "", Bytes.utf8("1")));
+                store.publish(new Position(new LogIndex(changed), 0, changed));
+                put(store, ++entry, "unrelated", Bytes.utf8("x"));
+                flush(store);
+                try (StateView view = store.view()) {
+                    assertEquals(changed, view.configUnchangedSince());
+                }
+            }
+        }
+        try (TableStore reopened = open(EAGER);
+                StateView view = reopened.view()) {
+            assertEquals(entry, view.configUnchangedSince());
+        }
+    }
+
+    @Test
     void theStoreKnowsWhenTheDiskHasLessThanItsReserve() {
         SimulatedDisk disk = new SimulatedDisk();
         try (TableStore store = TableStore.open(disk, EAGER.withReserve(1_000), Runnable::run, () -> ID)) {

@@ -2,6 +2,7 @@ package dev.parley.http.api.config;
 
 import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,21 @@ public final class ApplicationLayers {
     private final MergedConfig merged;
 
     /** Only one body is kept, because the cache's estimate of a merge's size includes one. */
-    private volatile @Nullable Body lastBody;
+    private final AtomicReference<@Nullable Body> lastBody;
 
     ApplicationLayers(LayerStack stack, MergedConfig merged) {
+        this(stack, merged, new AtomicReference<>());
+    }
+
+    private ApplicationLayers(LayerStack stack, MergedConfig merged, AtomicReference<@Nullable Body> lastBody) {
         this.stack = stack;
         this.merged = merged;
+        this.lastBody = lastBody;
+    }
+
+    /** These layers at another revision at which they have the same entries. Both instances share the rendered body. */
+    ApplicationLayers at(long revision) {
+        return new ApplicationLayers(new LayerStack(revision, stack.layers()), merged, lastBody);
     }
 
     public LayerStack stack() {
@@ -34,13 +45,13 @@ public final class ApplicationLayers {
     /**
      * Renders a response body, unless the previous client asked for the same form. The caller must not change the result.
      *
-     * @param render may depend only on these layers and on the form
+     * @param render may depend only on the entries and on the form, so a form that shows the revision must include it in its name
      */
     byte[] body(String form, Supplier<byte[]> render) {
-        Body body = lastBody;
+        Body body = lastBody.get();
         if (body == null || !body.form().equals(form)) {
             body = new Body(form, render.get());
-            lastBody = body;
+            lastBody.set(body);
         }
         return body.bytes();
     }

@@ -123,7 +123,7 @@ public final class ApplicationReads {
         withSecrets.forEach(layer -> caller.require(HistoryRedactor.toOpen(layer.prefix())));
         return new Content(merge.digest(), () -> {
             if (withSecrets.isEmpty()) {
-                return response.apply(merge.layers());
+                return response.apply(merge.layers().at(read.revision()));
             }
             caller.trail().requireRecord();
             List<ConfigLayer> opened =

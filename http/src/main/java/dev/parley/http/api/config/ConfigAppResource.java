@@ -61,7 +61,9 @@ public final class ConfigAppResource implements Resource {
 
     private static Function<ApplicationLayers, Answer> form(String name) {
         return switch (name) {
-            case "layers" -> layers -> Answer.of(200).body(Answer.JSON, layers.body(name, layers.stack()::toJson));
+            case "layers" ->
+                layers -> Answer.of(200)
+                        .body(Answer.JSON, layers.body(name + layers.stack().revision(), layers.stack()::toJson));
             case "explain" ->
                 layers -> Answer.json(200, explanation(layers.stack().revision(), layers.merged()));
             default -> {

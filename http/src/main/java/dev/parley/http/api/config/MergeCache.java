@@ -54,6 +54,7 @@ final class MergeCache {
     }
 
     /**
+     * @param layers may carry another revision than the read, see {@link ApplicationLayers#at}
      * @param digest the {@code ETag} of the layers
      * @param needs the permissions to read the layers; waiting clients remember them, and so share these objects
      * @param withSecrets the layers that have sealed values
@@ -82,7 +83,9 @@ final class MergeCache {
         if (isFromArchive(read)) {
             return mergeNow(read, prefixes, reserveHeap);
         }
-        var layers = new Layers(read.view().store(), read.revision(), prefixes);
+        // Every write of a key raises the store's revision, so a busy store would never hit the cache by that revision.
+        long revision = Math.min(read.revision(), read.view().configUnchangedSince());
+        var layers = new Layers(read.view().store(), revision, prefixes);
         var key = new ClientLayers(
                 layers,
                 rolledOutPaths(read, layers).stream()

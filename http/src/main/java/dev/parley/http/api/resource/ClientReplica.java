@@ -34,6 +34,11 @@ public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Read
         }
 
         @Override
+        public long configUnchangedSince() {
+            return state.configUnchangedSince();
+        }
+
+        @Override
         public void close() {
             state.close();
         }

@@ -69,6 +69,19 @@ class ConfigAppResourceTest {
     }
 
     @Test
+    void aCachedMergeNamesTheRevisionOfEachRead() {
+        long changed = set("orders/prod/pool", "1");
+        assertEquals(
+                changed, server.get(PROD + "&as=layers").json().path("revision").asLong());
+        long later = server.put("/v1/kv/unrelated", "x").revision();
+        assertEquals(
+                later, server.get(PROD + "&as=layers").json().path("revision").asLong());
+        set("orders/prod/pool", "2");
+        assertEquals("{\"pool\":2}", server.get(PROD).body());
+        assertEquals("{\"pool\":1}", server.get(PROD + "&revision=" + later).body());
+    }
+
+    @Test
     void withinALayerTheEntryThatChangedLastWins() {
         set("orders/prod/db/pool", "1");
         set("orders/prod/db.pool", "2");
