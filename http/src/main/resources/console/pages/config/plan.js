@@ -68,6 +68,17 @@ function messageList(messages) {
     messages.length > MESSAGES_SHOWN && h('li', h('details', h('summary', `${number(messages.length - MESSAGES_SHOWN)} more`), h('ul', messages.slice(MESSAGES_SHOWN).map((message) => h('li', message))))));
 }
 
+/** The result of a successful dry run, with the profiles that would get other values. */
+function passed({ effect }) {
+  const affected = effect?.affected ?? [];
+  const nameOf = ({ application, profile }) => `${application} (${profile})`;
+  const cautions = [...new Set(affected.flatMap((each) => [...each.problems.map((problem) => `${nameOf(each)} cannot be delivered as variables: ${problem}`), ...each.warnings]))];
+  const more = affected.length > MESSAGES_SHOWN ? ` and ${number(affected.length - MESSAGES_SHOWN)} more` : '';
+  return h('div', h('p.notice.good', 'The dry run passed: no conflict, and all schemas are met.'),
+    affected.length > 0 && h('p', `The change affects ${affected.slice(0, MESSAGES_SHOWN).map(nameOf).join(', ')}${more}.`),
+    cautions.length > 0 && h('div.notice.warn', messageList(cautions)));
+}
+
 function refusal(problem) {
   const errors = problem.more?.errors ?? [];
   return h('div.notice.bad', h('div', h('strong', 'The dry run failed. '),
@@ -98,7 +109,7 @@ export function review({ title, changes, prefixes, revision, option = null, warn
     }
     const verdict = h('div', { role: 'status' }, h('p.notice', 'Checking with a dry run…'));
     fill(plan, h('p', h('strong', `${total('add')} to add, ${total('change')} to change, ${total('delete')} to delete`), `, as of revision ${revision}`), changeTable(chosen()), verdict);
-    dryRun(request(), unchanged).then(() => h('p.notice.good', 'The dry run passed: no conflict, and all schemas are met.'), refusal).then((result) => fill(verdict, result));
+    dryRun(request(), unchanged).then(passed, refusal).then((result) => fill(verdict, result));
   }
 
   show();

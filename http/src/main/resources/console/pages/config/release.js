@@ -32,7 +32,9 @@ function bodyOf(changes, fields) {
 
 /** Asks the node whether it would accept the release, without making a revision. @throws Problem */
 export function dryRun(changes, unchanged) {
-  const check = (unseal) => write('POST', '/v1/config-releases', { body: bodyOf(changes, { unchanged }), params: { dry_run: true, ...unseal }, headers: HEADERS });
+  const send = (params) => write('POST', '/v1/config-releases', { body: bodyOf(changes, { unchanged }), params: { dry_run: true, ...params }, headers: HEADERS });
+  // During an upgrade, a proxy may pass the request to a node that does not know the parameter `effect`.
+  const check = (unseal) => send({ effect: true, ...unseal }).catch((problem) => (problem.more?.field === 'effect' ? send(unseal) : Promise.reject(problem)));
   // Publishing asks before it replaces a secret, so the dry run goes on to the remaining checks.
   return check({}).catch((problem) => (problem.type === 'would-unseal' ? check({ unseal: true }) : Promise.reject(problem)));
 }

@@ -364,6 +364,7 @@ final class ConsoleBrowserTest {
         dialog().getByLabel("Also delete 1 value").check();
         assertThat(dialog()).containsText("5 to add, 0 to change, 1 to delete");
         assertThat(dialog()).containsText("The dry run passed");
+        assertThat(dialog()).containsText("orders (test)");
         assertReadable(page);
         assertEquals("{}", read("/v1/config?prefix=orders/_base/"));
         button("Publish").click();
