@@ -37,7 +37,7 @@ public final class SealedText {
 
     private SealedText() {}
 
-    /** Also true of a longer string that embeds a sealed text, so that such a string is refused rather than delivered. */
+    /** Also true of a longer string that embeds a sealed text, so that a write of such a string is refused. */
     public static boolean isSealed(String text) {
         return text.startsWith(PREFIX)
                 || text.contains(PREFIX) && HEADER.matcher(text).find();
@@ -63,6 +63,17 @@ public final class SealedText {
         String text = json.utf8();
         // An escape sequence could spell the prefix, so only a value with neither can skip the parser.
         return (text.contains(PREFIX) || text.contains("\\u")) && occursIn(parse(json));
+    }
+
+    /** Whether the value has a string that a read opens, which a string that only embeds a sealed text is not. @param json well-formed */
+    public static boolean needsOpening(Bytes json) {
+        return occursIn(json) && needsOpening(parse(json));
+    }
+
+    private static boolean needsOpening(JsonNode value) {
+        return value.isTextual()
+                ? value.textValue().startsWith(PREFIX)
+                : value.valueStream().anyMatch(SealedText::needsOpening);
     }
 
     /** The layer to which the secrets of an entry are bound: the first two segments of its path. Empty when the path is in no layer. */

@@ -125,6 +125,19 @@ public final class SealingKeys {
     }
 
     /**
+     * Opens a stored value for an application. Earlier releases accepted sealed texts that are embedded in a string or sealed twice, which
+     * {@link #open} refuses. Such a value is delivered as those releases delivered it, because the application may never use the value, and
+     * must still start after an upgrade.
+     *
+     * @throws SealingFailure when a secret is damaged, belongs to another layer, or needs a key that this node lacks
+     */
+    public Bytes openStored(String layer, Bytes json) {
+        return SealedText.needsOpening(json)
+                ? SealedText.replace(json, text -> text.startsWith(SealedText.PREFIX) ? openText(layer, text) : text)
+                : json;
+    }
+
+    /**
      * Seals the secret of a sealed text with the first key.
      *
      * @throws SealingFailure when the text cannot be opened in this layer

@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.config.DigestReads.Content;
@@ -171,7 +170,7 @@ public final class ApplicationReads {
         layer.entries().forEach((entry, json) -> {
             String path = layer.prefix() + entry;
             try {
-                opened.put(entry, SealedText.occursIn(json) ? keys.open(path, json) : json);
+                opened.put(entry, keys.openStored(layer.prefix(), json));
             } catch (SealingFailure failure) {
                 throw Problem.of(ProblemType.KEY_MISSING, path + " cannot be opened. " + failure.sentence());
             }

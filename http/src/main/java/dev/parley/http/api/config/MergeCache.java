@@ -121,7 +121,7 @@ final class MergeCache {
     static Result mergeNow(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
         LayerReader.Merged merged = LayerReader.merge(read, prefixes, reserveHeap);
         List<ConfigLayer> withSecrets = merged.layers().stream()
-                .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::occursIn))
+                .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::needsOpening))
                 .toList();
         List<Need> needs = merged.layers().stream()
                 .map(layer -> Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer.prefix()))))

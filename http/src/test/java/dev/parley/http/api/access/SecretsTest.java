@@ -13,15 +13,22 @@ import dev.parley.http.audit.AuditWriter.WhenFull;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.replica.Replica;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -352,6 +359,40 @@ class SecretsTest {
             assertNotEquals(first, fingerprint.apply("a", "other"));
             // The key enters a fingerprint only as the salt of bcrypt.
             assertNotEquals(first, fingerprint.apply("b", SECRET));
+        }
+    }
+
+    /** Bypasses the checks of the proposing node, as a release without these checks did. */
+    private static void storeUnchecked(TestServer server, String path, String text) {
+        var change = new ConfigChange(Key.of(path), Optional.of(Bytes.utf8("\"" + text + "\"")));
+        var proposal = new ConfigCommand.Propose(
+                List.of(change), new ConfigCommand.Propose.Quorum.All(), Command.Precondition.NONE, "", 60_000);
+        server.node().replica().submit(Submission.of(proposal), Duration.ofMinutes(1));
+    }
+
+    @Test
+    void embeddedAndTwiceSealedTextsOfAnEarlierReleaseAreReportedButStopNoApplication() {
+        // This seed yields the key of every test server.
+        var random = new SplittableRandom(1);
+        SealingKeys keys = SealingKeys.parse(List.of(SealingKeys.newKey(random)));
+        TestServer server = EnforcedServer.leading(TestServer.start());
+        String sealed = keys.seal("orders/prod/", SECRET, random);
+        storeUnchecked(server, "application/_base/url", "db:" + sealed);
+        storeUnchecked(server, "orders/prod/twice", keys.seal("orders/prod/", sealed, random));
+        try (var enforced = new EnforcedServer(server)) {
+            store(enforced.server(), enforced.root());
+            String orders = enforced.user("orders", "read config *", "read secret orders/prod/*");
+
+            assertEquals(
+                    "{\"db.password\":\"%s\",\"twice\":\"%s\",\"url\":\"db:%s\"}".formatted(SECRET, sealed, sealed),
+                    enforced.send(OPEN_PROD, orders).body());
+            assertEquals(200, enforced.send("GET /spring/orders/prod", orders).status());
+            assertEquals(
+                    2,
+                    enforced.send("GET /v1/config-secrets", orders)
+                            .json()
+                            .findValues("problem")
+                            .size());
         }
     }
 }
