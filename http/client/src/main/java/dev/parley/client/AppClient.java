@@ -33,7 +33,7 @@ public final class AppClient {
      * @throws RuntimeException what {@code type} or {@code apply} threw for the first value, unless a cached value could take its place
      */
     public <T> ConfigBinding<T> bind(String path, Class<T> type, Consumer<? super T> apply) {
-        var source = new LayersSource(nodes, application, profiles, path);
+        var source = new LayersSource(nodes, application, profiles, path, type);
         return ConfigBinding.open(source, nodes.settings(), reports, type, apply);
     }
 

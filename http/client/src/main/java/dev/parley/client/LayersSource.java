@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.bind.DottedNames;
+import dev.parley.client.bind.OverriddenValues;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.config.BoundState;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  * opens the secrets, but only if the bound name has some, because opening needs a permission and is audited.
  */
 final class LayersSource implements BindingSource {
-    /** Also finds a sealed text inside a longer string, which the node then refuses to deliver. */
-    private static final Pattern SEALED = Pattern.compile("^parley-sealed:|parley-sealed:1:[0-9a-f]{12}:");
+    private static final String SEALED = "parley-sealed:";
 
     /** Prevents a busy loop behind a proxy that answers a long poll at once. */
     private static final long POLL_PAUSE_MILLIS = 100;
@@ -39,19 +38,21 @@ final class LayersSource implements BindingSource {
     private final String name;
     private final String target;
     private final String path;
+    private final Class<?> type;
     private final String session = UUID.randomUUID().toString();
 
     private String etag = "";
     private @Nullable Thread poller;
     private boolean closed;
 
-    LayersSource(Nodes nodes, String application, List<String> profiles, String path) {
+    LayersSource(Nodes nodes, String application, List<String> profiles, String path, Class<?> type) {
         String joined = String.join(",", profiles);
         this.nodes = nodes;
         this.name = path + " of " + application + " [" + joined + "]";
         this.target =
                 "/v1/config-apps/" + ClientRequest.encode(application) + "?profiles=" + ClientRequest.encode(joined);
         this.path = path;
+        this.type = type;
     }
 
     @Override
@@ -119,12 +120,14 @@ final class LayersSource implements BindingSource {
         for (JsonNode layer : layers.path("layers")) {
             versions.put(layer.path("prefix").asText(), version(layer.path("entries")));
         }
+        var overridden = new OverriddenValues(layers.path("layers"), path, type);
+        // With a revision and the client's header, the tree keeps a value beside a section of the same name.
         ClientRequest merged = ClientRequest.get(from + "&as=tree&revision=" + revision);
-        List<JsonNode> fragments = select(merged, timeout);
+        List<JsonNode> fragments = select(merged, overridden, timeout);
         Set<String> secrets = new HashSet<>();
         List<String> unopened = texts(fragments);
-        if (unopened.stream().anyMatch(SEALED.asPredicate())) {
-            fragments = select(merged.withParameter("secrets=open"), timeout);
+        if (unopened.stream().anyMatch(text -> text.startsWith(SEALED))) {
+            fragments = select(merged.withParameter("secrets=open"), overridden, timeout);
             List<String> opened = texts(fragments);
             // Both trees have the same shape, so the strings that differ are the secrets.
             for (int i = 0; i < opened.size(); i++) {
@@ -145,8 +148,10 @@ final class LayersSource implements BindingSource {
                 .collect(Collectors.toSet());
     }
 
-    private List<JsonNode> select(ClientRequest request, Duration timeout) {
-        return DottedNames.select(nodes.send(request, Duration.ZERO, timeout).json(), path);
+    private List<JsonNode> select(ClientRequest request, OverriddenValues overridden, Duration timeout) {
+        JsonNode tree = nodes.send(request, Duration.ZERO, timeout).json();
+        overridden.removeFrom(tree);
+        return DottedNames.select(tree, path);
     }
 
     /** Sorts the entries, because a change in one layer can alter the order in which the node lists those of the others. */

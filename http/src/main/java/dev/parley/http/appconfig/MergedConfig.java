@@ -174,6 +174,14 @@ public final class MergedConfig {
         return shape().tree();
     }
 
+    /**
+     * The tree for a reader whose types say whether a key is a value or a section. It keeps {@code org.shop} beside {@code org}, and leaves
+     * out only a null that a stronger layer has turned into a section.
+     */
+    public ConfigTree treeForBinding() {
+        return shape().treeWithBothShapes(byName.values());
+    }
+
     TreeShape shape() {
         return new TreeShape(definitions, byName.values(), property -> firstSpellings
                 .getOrDefault(property.name(), property.source())

@@ -3,10 +3,12 @@ package dev.parley.http.appconfig;
 import dev.parley.store.config.Spellings;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The lines of a properties file. Spring takes {@code max-size} and {@code maxSize} for one property, and within one file it cannot know
@@ -18,7 +20,7 @@ final class RelaxedProperties {
     private final List<Clash> clashes = new ArrayList<>();
 
     RelaxedProperties(List<ConfigLine> lines) {
-        List<ConfigLine> kept = withoutReplacedLists(lines);
+        List<ConfigLine> kept = withListsReplaced(lines);
         Map<String, List<ConfigLine>> spellings = ConfigLine.group(kept, Spellings::relaxed);
         for (ConfigLine line : kept) {
             ConfigLine strongest = Objects.requireNonNull(spellings.get(Spellings.relaxed(line.name())))
@@ -30,9 +32,11 @@ final class RelaxedProperties {
         }
     }
 
-    /** A list is replaced as a whole, however the stronger layer spells its name. */
-    private List<ConfigLine> withoutReplacedLists(List<ConfigLine> lines) {
+    /** A list is replaced as a whole, however the stronger layer spells its name. The weaker spelling gets the new elements. */
+    private List<ConfigLine> withListsReplaced(List<ConfigLine> lines) {
         Set<String> replaced = new HashSet<>();
+        List<ConfigLine> copies = new ArrayList<>();
+        var budget = new ExpansionBudget();
         for (List<ConfigLine> setting : ConfigLine.group(
                         lines, name -> Spellings.relaxed(PropertyNames.withoutIndex(name)))
                 .values()) {
@@ -41,15 +45,28 @@ final class RelaxedProperties {
             }
             ConfigLine strongest = setting.getFirst();
             String list = PropertyNames.withoutIndex(strongest.name());
+            Set<String> weakerSpellings = new LinkedHashSet<>();
+            List<ConfigLine> elements = setting.stream()
+                    .filter(line -> PropertyNames.withoutIndex(line.name()).equals(list))
+                    .toList();
             for (ConfigLine line : setting) {
                 if (line.rank() < strongest.rank()
                         && !PropertyNames.withoutIndex(line.name()).equals(list)) {
                     replaced.add(line.name());
+                    weakerSpellings.add(PropertyNames.withoutIndex(line.name()));
                     clashes.add(new Clash(Clash.Kind.SPRING_PROPERTY, strongest.source(), line.source()));
                 }
             }
+            for (String spelling : weakerSpellings) {
+                for (ConfigLine element : elements) {
+                    String name = spelling + element.name().substring(list.length());
+                    budget.charge(name);
+                    copies.add(new ConfigLine(name, element.value(), element.source()));
+                }
+            }
         }
-        return lines.stream().filter(line -> !replaced.contains(line.name())).toList();
+        return Stream.concat(lines.stream().filter(line -> !replaced.contains(line.name())), copies.stream())
+                .toList();
     }
 
     /** @throws UnrepresentableConfig if a list defines one name twice */

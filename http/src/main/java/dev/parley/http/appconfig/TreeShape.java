@@ -42,6 +42,7 @@ final class TreeShape {
     private final Map<String, Property> nulls = new HashMap<>();
     private final Map<List<String>, Property> visible = new LinkedHashMap<>();
     private final List<Clash> clashes = new ArrayList<>();
+    private final List<String> displacedNames = new ArrayList<>();
 
     /**
      * @param definitions of all layers, weakest first
@@ -54,10 +55,20 @@ final class TreeShape {
         for (Property property : merged) {
             List<String> keys = keys(property);
             strongerConflict(property, keys)
-                    .ifPresentOrElse(
-                            stronger -> clashes.add(new Clash(Clash.Kind.SHAPE, stronger.source(), property.source())),
-                            () -> visible.put(keys, property));
+                    .ifPresentOrElse(stronger -> leaveOut(property, stronger), () -> visible.put(keys, property));
         }
+    }
+
+    private void leaveOut(Property property, Property stronger) {
+        clashes.add(new Clash(Clash.Kind.SHAPE, stronger.source(), property.source()));
+        if (!isNull(property) && !isNull(stronger)) {
+            displacedNames.add(property.name());
+        }
+    }
+
+    /** The names that the tree lacks although neither side of their conflict is a null. */
+    List<String> displacedNames() {
+        return displacedNames;
     }
 
     private static boolean isNull(Property property) {
@@ -127,6 +138,26 @@ final class TreeShape {
 
     ConfigTree tree() {
         return ConfigTree.of(Maps.transformValues(visible, Property::json));
+    }
+
+    /** See {@link MergedConfig#treeForBinding}. */
+    ConfigTree treeWithBothShapes(Collection<Property> merged) {
+        Map<List<String>, Bytes> values = new LinkedHashMap<>();
+        for (Property property : merged) {
+            List<String> keys = keys(property);
+            if (!isNull(property) || !hasStrongerSection(property, keys)) {
+                values.put(keys, property.json());
+            }
+        }
+        return ConfigTree.of(values);
+    }
+
+    private boolean hasStrongerSection(Property property, List<String> keys) {
+        Uses uses = root;
+        for (String key : keys) {
+            uses = uses.member(key);
+        }
+        return ifStronger(uses.asSection, property).isPresent();
     }
 
     List<Clash> clashes() {

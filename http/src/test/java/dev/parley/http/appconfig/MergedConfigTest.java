@@ -89,7 +89,9 @@ class MergedConfigTest {
         ENV        | {'http_proxy':'a','port':1}                 | HTTP_PROXY='a' http_proxy='a' PORT='1'
         ENV        | {'http_proxy':'a','HTTP_PROXY':'b'}         | HTTP_PROXY='b' http_proxy='a'
         PROPERTIES | {'p/max-size':1};{'p.maxSize':2}            | p.max-size=2 p.maxSize=2
-        PROPERTIES | {'my-hosts':[1,2]};{'myHosts':[3]}          | myHosts[0]=3
+        PROPERTIES | {'my-hosts':[1,2]};{'myHosts':[3]}          | myHosts[0]=3 my-hosts[0]=3
+        PROPERTIES | {'l/org':1};{'l/org/shop':2}                | l.org=1 l.org.shop=2
+        ENV        | {'l/org/shop':2};{'l/org':1}                | L_ORG='1' L_ORG_SHOP='2'
         PROPERTIES | {'m/[a-b]':1};{'m/[ab]':2}                  | m[a-b]=1 m[ab]=2
         """)
     void theStrongerLayerWinsAmongSpellingsThatAReaderTakesForOneName(ProgramForm form, String layers, String lines) {

@@ -400,4 +400,51 @@ class JavaAppClientTest {
             awaitField(rollout, "/reports/0/reason", "timeouts");
         }
     }
+
+    @Test
+    void aMapKeepsAValueBesideTheNamesBelowItFromAnotherLayer() {
+        record Logging(Map<String, String> level) {}
+        put("levels/_base/level", "{\"org\":\"warn\",\"com\":{\"db\":\"trace\"}}");
+        put("levels/prod/level/org/shop", "\"debug\"");
+        put("levels/prod/level/com", "\"info\"");
+        try (var logging = app("levels").bind("", Logging.class)) {
+            assertEquals(
+                    Map.of("org", "warn", "org.shop", "debug", "com", "info", "com.db", "trace"),
+                    logging.get().level());
+        }
+        assertEquals(
+                "{\"level\":{\"com\":\"info\",\"org\":{\"shop\":\"debug\"}}}",
+                server.get("/v1/config-apps/levels?profiles=prod&as=tree", "Parley-Client: levels")
+                        .body());
+    }
+
+    @Test
+    void aNullRemovesOnlyAnOptionalSectionOfAWeakerLayer() {
+        record Logins(Login db, Optional<Login> mail, JsonNode proxy) {}
+        put("nulls/_base/login", "{\"db\":{\"password\":\"a\"},\"mail\":{\"password\":\"b\"},\"proxy\":null}");
+        put("nulls/prod/login", "{\"db\":null,\"mail\":null,\"proxy\":{\"password\":\"c\"}}");
+        try (var logins = app("nulls").bind("login/", Logins.class)) {
+            assertEquals(new Login("a"), logins.get().db());
+            assertEquals(Optional.empty(), logins.get().mail());
+            assertEquals("c", logins.get().proxy().path("password").asText());
+        }
+    }
+
+    @Test
+    void theStrongerLayerWinsAmongTheSpellingsOfAMemberButNotOfAMapKey() {
+        record Database(Map<String, Pool> readPools, List<String> seedHosts) {}
+        put("spelled/_base/db/read-pools", "{\"eu-1\":{\"max-size\":1,\"timeout\":\"PT1S\"}}");
+        put("spelled/_base/db.seed-hosts[0]", "\"a\"");
+        put("spelled/_base/db.seed-hosts[1]", "\"b\"");
+        put("spelled/prod/db.readPools.eu-1.maxSize", "2");
+        put("spelled/prod/db.readPools.eu1.maxSize", "3");
+        put("spelled/prod/db/seedHosts", "[\"c\"]");
+        Map<String, Pool> pools =
+                Map.of("eu-1", new Pool(2, Optional.of(Duration.ofSeconds(1))), "eu1", new Pool(3, Optional.empty()));
+        try (var database = app("spelled").bind("db/", Database.class)) {
+            assertEquals(new Database(pools, List.of("c")), database.get());
+            // No rule orders two spellings within one layer.
+            awaitReport("spelled/prod/", "rejected", put("spelled/prod/db.readPools.eu1.max_size", "4"));
+        }
+    }
 }

@@ -19,13 +19,17 @@ public final class DottedNames {
      * @param path with slashes or dots between its levels; empty for the whole tree
      */
     public static List<JsonNode> select(JsonNode tree, String path) {
-        String name = path.replaceFirst("/$", "").replace('/', '.');
+        String name = nameOf(path);
         if (name.isEmpty()) {
             return List.of(tree);
         }
         List<JsonNode> fragments = new ArrayList<>();
         collect(tree, name, fragments);
         return fragments;
+    }
+
+    static String nameOf(String path) {
+        return path.replaceFirst("/$", "").replace('/', '.');
     }
 
     private static void collect(JsonNode tree, String name, List<JsonNode> fragments) {

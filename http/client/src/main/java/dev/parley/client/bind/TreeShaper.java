@@ -76,6 +76,38 @@ final class TreeShaper {
         return type.isMapLikeType() ? map(entries, type.getContentType(), path) : object(entries, type, path);
     }
 
+    /**
+     * What a dotted name fills in a type.
+     *
+     * @param name is equal for all spellings of a member, and for all elements of a list
+     */
+    record Target(String name, boolean isOptionalSection) {}
+
+    Target target(String name, JavaType root) {
+        StringBuilder resolved = new StringBuilder();
+        JavaType declared = root;
+        String rest = name;
+        while (!rest.isEmpty()) {
+            JavaType type = withoutOptional(declared);
+            int end = DottedNames.endOfLevel(rest, 0);
+            Optional<Member> member = member(type, rest.substring(0, end));
+            if (member.isPresent()) {
+                declared = member.get().type();
+                resolved.append(member.get().name());
+            } else if (type.isMapLikeType()) {
+                declared = type.getContentType();
+                end = endOfMapKey(Map.entry(rest, NODES.nullNode()), withoutOptional(declared));
+                resolved.append(rest, 0, end);
+            } else {
+                return new Target(resolved + (isList(type) && rest.startsWith("[") ? "" : rest), false);
+            }
+            resolved.append('.');
+            rest = rest.substring(rest.startsWith(".", end) ? end + 1 : end);
+        }
+        return new Target(
+                resolved.toString(), declared.hasRawClass(Optional.class) && !isScalar(withoutOptional(declared)));
+    }
+
     private JsonNode elements(JsonNode array, JavaType type, String path) {
         ArrayNode shaped = NODES.arrayNode();
         for (JsonNode element : array) {

@@ -24,7 +24,7 @@ public enum ValueBinder {
     /** A record component without a value is null, so the record's constructor can supply a default. Primitives are required. */
     PASSING_NULL;
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    static final JsonMapper MAPPER = JsonMapper.builder()
             // Another program, or the next version of this one, may need the other values.
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

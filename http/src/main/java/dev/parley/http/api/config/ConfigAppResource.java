@@ -48,7 +48,28 @@ public final class ConfigAppResource implements Resource {
         List<String> profiles = NameLists.profiles(
                 params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));
         var query = new ApplicationReads.Query(List.of(application), profiles, opensSecrets(params));
-        return applications.start(request, params, query, form(params.text("as").orElse("flat")));
+        String form = params.text("as").orElse("flat");
+        return applications.start(
+                request,
+                params,
+                query,
+                isBinding(request, params, form) ? ConfigAppResource::treeForBinding : form(form));
+    }
+
+    /**
+     * Recognizes the request with which the Java client reads the values to bind. Released clients depend on getting every name, and are
+     * compiled into applications, so they cannot be made to ask for a form of their own.
+     */
+    private static boolean isBinding(ApiRequest request, Params params, String form) {
+        return form.equals("tree")
+                && params.has("revision")
+                && request.firstHeader(ConfigClients.HEADER).isPresent();
+    }
+
+    private static Answer treeForBinding(ApplicationLayers layers) {
+        byte[] body =
+                layers.body("binding", () -> layers.merged().treeForBinding().json());
+        return Answer.of(200).stored(ProgramForm.TREE.mediaType(), body);
     }
 
     private static boolean opensSecrets(Params params) {

@@ -91,7 +91,7 @@ final class FormsPropertyTest {
         assertEquals(tree, readNested(ProgramForm.YAML, merged), context);
         assertTrue(
                 flat.entrySet().containsAll(tree.entrySet())
-                        && flat.keySet().containsAll(properties.stringPropertyNames()),
+                        && relaxed(flat.keySet()).containsAll(relaxed(properties.stringPropertyNames())),
                 context);
         for (Scalar scalar : merged.scalars()) {
             Pattern entry = Pattern.compile(Pattern.quote(scalar.path()) + "[ /]");
@@ -119,6 +119,12 @@ final class FormsPropertyTest {
                 .findFirst()
                 .orElseThrow()
                 .text();
+    }
+
+    private static List<String> relaxed(Set<String> names) {
+        return names.stream()
+                .map(name -> name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT))
+                .toList();
     }
 
     private static Properties readLines(ProgramForm form, MergedConfig merged) throws IOException {
