@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code parley config plan} and {@code apply} against a node in memory. */
 final class ConfigFilesCommandTest {
@@ -158,7 +160,7 @@ final class ConfigFilesCommandTest {
 
         JsonNode applied = RandomValues.json(succeeds("apply", all, "--profiles", "prod", "--prune", "--json"));
         assertEquals(
-                "[\"a/dev/\",\"a/prod/\",\"application/prod/\"]",
+                "[\"a/dev/\",\"a/prod/\",\"application/prod/\",\"other/\"]",
                 applied.at("/plan/unfilled").toString());
         succeeds("plan", all, "--profiles", "prod", "--exit-code");
         failsWithoutAChange(
@@ -174,6 +176,71 @@ final class ConfigFilesCommandTest {
         succeeds("apply", all, "--profiles", "prod", "--prune-layers");
         assertEquals("{\"a/_base/k\":2,\"a/dev/k\":1,\"application/prod/k\":1,\"other/prod/k\":1}", stored());
         succeeds("plan", all, "--profiles", "prod", "--prune", "--exit-code");
+    }
+
+    @Test
+    void aDeletedSchemaAndAnApplicationWithoutFilesAreListedAndKept() throws IOException {
+        write("a.yml", "k: 1");
+        List<String> deleted = List.of(write("a.schema.json", "{\"required\":[\"k\"]}"), write("b.yml", "k: 2"));
+        succeeds("apply", directory.toString());
+        assertEquals("", config("plan", directory.toString(), "--prune").err());
+        String before = stored();
+        for (String file : deleted) {
+            Files.delete(Path.of(file));
+        }
+
+        String notes = config("apply", directory.toString(), "--prune", "--prune-layers")
+                .err();
+        assertTrue(notes.contains("there is no a.schema.json") && notes.contains("no file fills them: b/;"), notes);
+        assertEquals(before, stored());
+    }
+
+    @Test
+    void aPlanWithoutChangesRepeatsTheWarningsThatStillApply() throws IOException {
+        write("application.yml", "db: {pool: 1}");
+        write("a.yml", "x-y: 1\nx.y: 2\npassword: plain");
+        write("a-prod.env", "DB_POOL=2");
+        List<String> warnings = config("apply", directory.toString(), "--profiles", "prod")
+                .err()
+                .lines()
+                .toList();
+        assertEquals(3, warnings.size(), warnings::toString);
+        assertEquals(
+                warnings,
+                config("plan", directory.toString(), "--profiles", "prod")
+                        .err()
+                        .lines()
+                        .toList());
+    }
+
+    @Test
+    void anExportThatPythonDotenvWouldMisreadGetsAWarning() throws IOException {
+        succeeds("apply", write("a.yml", "share: '\\\\host'\nplain: text"));
+        Result export = config("get", "--app", "a", "--as", "env");
+        assertEquals("PLAIN='text'\nSHARE='\\\\host'\n", export.out());
+        assertTrue(export.err().contains("python-dotenv") && export.err().contains(" in SHARE;"), export::err);
+    }
+
+    @Test
+    void filesOfOneNameInTwoFoldersNeedALayout() throws IOException {
+        Files.createDirectory(directory.resolve("live"));
+        Files.createDirectory(directory.resolve("qa"));
+        failsWithoutAChange(64, "--folders", "apply", write("live/a.yml", "k: 1"), write("qa/a.yml", "k: 2"));
+        succeeds("apply", directory.toString(), "--folders", "profile");
+        assertEquals("{\"a/live/k\":1,\"a/qa/k\":2}", stored());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        k: 1                         | a.prod.json  | {"k":2}   | {"k":2}
+        spring.config.import: .b.yml | .b.yml       | k: 2      | {"k":2}
+        max-size: 1                  | a.properties | maxSize=2 | {"max-size":2,"maxSize":"2"}
+        """)
+    void aSecondFileReachesTheApplication(String base, String name, String text, String merged) throws IOException {
+        write("a.yml", base);
+        write(name, text);
+        succeeds("apply", directory.toString(), "--profiles", "prod");
+        assertEquals(merged, server.get("/v1/config-apps/a?profiles=prod").body());
     }
 
     @Test

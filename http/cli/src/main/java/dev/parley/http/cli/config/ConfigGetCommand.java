@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.http.appconfig.ReaderWarnings;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
@@ -99,6 +100,9 @@ public final class ConfigGetCommand extends AskingCommand {
     private void printText(String body) {
         terminal.out().print(body.endsWith("\n") ? body : body + "\n");
         terminal.out().flush();
+        if (as.equals("env") && !form.isJson()) {
+            ReaderWarnings.ofEnvFile(body).forEach(warning -> terminal.err().println("warning: " + warning));
+        }
     }
 
     private NodeAnswer readEntry() {

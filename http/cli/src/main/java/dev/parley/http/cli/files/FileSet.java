@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,6 +67,15 @@ record FileSet(List<FileLayer> layers, Map<String, Schema> schemas, List<String>
         if (other != null) {
             throw diagnostics.error(application + " has a second schema, " + other.file());
         }
+    }
+
+    /** The applications that have a layer among the files, sorted. */
+    Set<String> applications() {
+        return layers.stream()
+                .map(FileLayer::prefix)
+                .filter(LayerNames::isLayer)
+                .map(LayerNames::applicationOf)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     boolean isEmpty() {

@@ -9,11 +9,13 @@ import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -31,6 +33,10 @@ abstract class FilesCommand extends AskingCommand {
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<UnfilledLayer> unfilled = new ArrayList<>();
+
+    /** The stored schemas and applications that have no file. */
+    private final List<String> orphans = new ArrayList<>();
+
     private List<String> skipped = List.of();
     private PlanEffect effect = PlanEffect.UNKNOWN;
 
@@ -56,11 +62,54 @@ abstract class FilesCommand extends AskingCommand {
             diffs.add(new LayerDiff(layer, new StoredLayer(stored.below(layer.prefix())), options.prune));
             StoredTypes.warnOfLostTypes(diffs.getLast(), this::warn);
         }
+        boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
+        List<String> storedLayers = hasLayers ? storedPrefixes() : List.of();
         if (options.to.isEmpty()) {
-            diffs.addAll(pruneOrListUnfilled(files, stored));
+            diffs.addAll(pruneOrListUnfilled(files, stored, storedLayers));
+        }
+        if (options.namesOnlyDirectories()) {
+            listSchemasWithoutFile(files, stored);
+            listApplicationsWithoutFile(files, storedLayers);
         }
         diffs.forEach(diff -> PlanSecrets.warnings(diff).forEach(this::warn));
-        return new FilePlan(diffs, SchemaChange.between(files.schemas(), stored), revision.orElseThrow());
+        var plan = new FilePlan(diffs, SchemaChange.between(files.schemas(), stored), revision.orElseThrow());
+        if (!plan.hasChanges()) {
+            PlanSecrets.warnings(files.layers().stream().flatMap(layer -> layer.values().values().stream()))
+                    .forEach(this::warn);
+            files.applications().forEach(new StandingWarnings(stored, storedLayers, this::warn)::check);
+        }
+        return plan;
+    }
+
+    /** A schema is never pruned, because another team may have stored it to constrain these files. */
+    private void listSchemasWithoutFile(FileSet files, StoredEntries stored) {
+        for (String application : files.applications()) {
+            String path = ApplicationSchemas.pathOf(application).toString();
+            if (!files.schemas().containsKey(application) && stored.isVisible(path)) {
+                orphans.add(path);
+                note(path + " is stored, but there is no " + application + ".schema.json; parley config delete " + path
+                        + " deletes it");
+            }
+        }
+    }
+
+    /** Such applications often belong to other repositories, so they are listed only if the user asks to prune, and are never deleted. */
+    private void listApplicationsWithoutFile(FileSet files, List<String> storedLayers) {
+        if (options.application.isPresent() || !(options.prune || options.pruneLayers)) {
+            return;
+        }
+        Set<String> named = files.applications();
+        List<String> prefixes = storedLayers.stream()
+                .map(LayerNames::applicationOf)
+                .distinct()
+                .filter(application -> !named.contains(application) && !application.equals(LayerNames.SHARED))
+                .map(application -> application + "/")
+                .toList();
+        orphans.addAll(prefixes);
+        if (!prefixes.isEmpty()) {
+            note("these applications are stored, but no file fills them: " + String.join(", ", prefixes)
+                    + "; parley config delete --prefix deletes one");
+        }
     }
 
     private JsonNode readEntries(String prefix) {
@@ -71,10 +120,10 @@ abstract class FilesCommand extends AskingCommand {
     }
 
     /** @return the deletions of {@code --prune-layers} */
-    private List<LayerDiff> pruneOrListUnfilled(FileSet files, StoredEntries stored) {
+    private List<LayerDiff> pruneOrListUnfilled(FileSet files, StoredEntries stored, List<String> storedLayers) {
         List<LayerDiff> deletions = new ArrayList<>();
         for (UnfilledLayer layer :
-                UnfilledLayer.among(storedPrefixes(), files, options.profiles, options.namesOnlyDirectories())) {
+                UnfilledLayer.among(storedLayers, files, options.profiles, options.namesOnlyDirectories())) {
             if (layer.isCovered()) {
                 LayerDiff deletion = new LayerDiff(
                         new FileLayer(layer.prefix()), new StoredLayer(stored.below(layer.prefix())), true);
@@ -181,7 +230,8 @@ abstract class FilesCommand extends AskingCommand {
             json.set("effect", effect.json());
         }
         skipped.forEach(json.putArray("skipped")::add);
-        unfilled.stream().map(UnfilledLayer::prefix).forEach(json.putArray("unfilled")::add);
+        Stream.concat(unfilled.stream().map(UnfilledLayer::prefix), orphans.stream())
+                .forEach(json.putArray("unfilled")::add);
         warnings.forEach(json.putArray("warnings")::add);
         return json;
     }

@@ -84,16 +84,23 @@ record PlanEffect(JsonNode json) {
         for (JsonNode affected : json.path("affected")) {
             for (JsonNode problem : affected.path("problems")) {
                 if (problems.add(problem.asText())) {
-                    warnings.add(affected.path("application").asText() + ", profile "
-                            + affected.path("profile").asText() + ", cannot be delivered as variables: "
-                            + problem.asText());
+                    warnings.add(undeliverable(
+                            affected.path("application").asText(),
+                            affected.path("profile").asText(),
+                            problem.asText()));
                 }
             }
             affected.path("warnings").forEach(warning -> warnings.add(warning.asText()));
         }
-        return warnings.stream()
-                .map(warning -> warning.replaceAll("\\p{Cc}", "?"))
-                .toList();
+        return warnings.stream().map(PlanEffect::printable).toList();
+    }
+
+    static String undeliverable(String application, String profile, String problem) {
+        return application + ", profile " + profile + ", cannot be delivered as variables: " + problem;
+    }
+
+    static String printable(String warning) {
+        return warning.replaceAll("\\p{Cc}", "?");
     }
 
     /** Names the new variables of env files that a program does not always get under the same name. */

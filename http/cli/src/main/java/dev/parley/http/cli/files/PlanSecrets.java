@@ -88,9 +88,11 @@ final class PlanSecrets {
 
     /** One warning for each added or changed value that looks like a password. */
     static List<String> warnings(LayerDiff layer) {
-        return layer.items().stream()
-                .filter(item -> newLeaves(item).anyMatch(PlanSecrets::looksSecret))
-                .flatMap(item -> item.to().stream())
+        return warnings(layer.items().stream().flatMap(item -> item.to().stream()));
+    }
+
+    static List<String> warnings(Stream<FileValue> values) {
+        return values.filter(to -> EntryLeaf.of(to.path(), to.value()).stream().anyMatch(PlanSecrets::looksSecret))
                 .map(to -> to.file().name() + ": " + PlanReport.shown(to.path())
                         + " looks like a password or token in plain text; encrypt it with parley config seal")
                 .toList();

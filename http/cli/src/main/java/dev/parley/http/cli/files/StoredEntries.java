@@ -16,6 +16,7 @@ final class StoredEntries {
 
     private final Function<String, JsonNode> read;
     private final Optional<NavigableMap<String, JsonNode>> all;
+    private final Map<String, NavigableMap<String, JsonNode>> byPrefix = new HashMap<>();
 
     /** @param read returns the entries with a prefix, always at the same revision */
     StoredEntries(Function<String, JsonNode> read, int expectedPrefixes) {
@@ -41,11 +42,25 @@ final class StoredEntries {
         return sorted;
     }
 
+    /** Whether the entry exists and the user may read it. */
+    boolean isVisible(String path) {
+        try {
+            return below(path).containsKey("");
+        } catch (CommandFailure failure) {
+            if (failure.status() == 403) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
     /** The entries by their path relative to the prefix. */
     Map<String, JsonNode> below(String prefix) {
         Map<String, JsonNode> entries = new HashMap<>();
-        for (Map.Entry<String, JsonNode> entry :
-                all.orElseGet(() -> sorted(read.apply(prefix))).tailMap(prefix).entrySet()) {
+        for (Map.Entry<String, JsonNode> entry : all.orElseGet(
+                        () -> byPrefix.computeIfAbsent(prefix, absent -> sorted(read.apply(prefix))))
+                .tailMap(prefix)
+                .entrySet()) {
             if (!entry.getKey().startsWith(prefix)) {
                 break;
             }

@@ -21,8 +21,7 @@ record UnfilledLayer(String prefix, boolean isCovered) {
      */
     static List<UnfilledLayer> among(List<String> stored, FileSet files, List<String> listed, boolean isComplete) {
         Set<String> filled = files.layers().stream().map(FileLayer::prefix).collect(Collectors.toSet());
-        Set<String> applications =
-                filled.stream().map(LayerNames::applicationOf).collect(Collectors.toSet());
+        Set<String> applications = files.applications();
         Set<String> profiles = new HashSet<>(listed);
         // A directory that holds only the files of profiles is no evidence that the base files were deleted.
         if (isComplete) {

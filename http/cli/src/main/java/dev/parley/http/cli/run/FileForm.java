@@ -3,6 +3,7 @@ package dev.parley.http.cli.run;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.NginxDirectives;
 import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.ReaderWarnings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,8 +30,13 @@ final class FileForm {
     }
 
     /** Where such a file may not mean what the layers say. */
-    static List<String> warnings(Path file, MergedConfig config) {
-        return ending(file).equals(".conf") ? NginxDirectives.warnings(config) : List.of();
+    static List<String> warnings(Path file, String content, MergedConfig config) {
+        return switch (ending(file)) {
+            case ".conf" -> NginxDirectives.warnings(config);
+            case ".env" -> ReaderWarnings.ofEnvFile(content);
+            case ".properties" -> List.of();
+            default -> ReaderWarnings.ofTree(config);
+        };
     }
 
     private static String ending(Path file) {

@@ -5,6 +5,7 @@ import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.ReaderWarnings;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.cli.console.CommandFailure;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
  * @param charset in which variables are passed to a child
  */
 record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Charset charset) {
+    private static final Pattern JAVA_PROGRAM = Pattern.compile("\\b(java|mvnw?|gradlew?)( |$)|\\.[jw]ar\\b");
 
     /** @throws CommandFailure if the text is not such an answer */
     ProgramConfig parse(String answer) {
@@ -71,7 +74,7 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
                     digest(Stream.of(file)),
                     Map.of(),
                     file,
-                    FileForm.warnings(options.file().get(), merged),
+                    FileForm.warnings(options.file().get(), file, merged),
                     Optional.empty());
         }
         return options.mode() == UpdateMode.RESTART ? variables(merged) : forProgramThatReadsItself(merged);
@@ -105,9 +108,18 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
                 variables.put(name, value);
             }
         });
+        if (options.mode() == UpdateMode.RESTART && mayBeSpring(configured.keySet())) {
+            warnings.addAll(ReaderWarnings.ofVariablesForSpring(merged));
+        }
         String digest =
                 digest(variables.entrySet().stream().flatMap(each -> Stream.of(each.getKey(), each.getValue())));
         return new ProgramInput(digest, variables, "", warnings, Optional.empty());
+    }
+
+    private boolean mayBeSpring(Set<String> variables) {
+        return options.program().stream().anyMatch(JAVA_PROGRAM.asPredicate())
+                || Stream.concat(variables.stream(), presetVariables.stream())
+                        .anyMatch(name -> name.startsWith("SPRING_"));
     }
 
     private static String digest(Stream<String> parts) {

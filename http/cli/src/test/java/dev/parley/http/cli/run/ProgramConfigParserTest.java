@@ -116,6 +116,23 @@ final class ProgramConfigParserTest {
         assertTrue(warnings.getFirst().startsWith("nginx.allow and nginx.deny are written in alphabetical order"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        --file .env         | {"a":"\\\\\\\\host","b":"c:\\\\","c":"${x}"} | or ${...} in A, B, C;
+        --file .env         | {"a":"c:\\\\d","b":"it's","c":"$x"}       |
+        --once              | {"spring/x":1,"zones/eu-1":2}           | dashes of zones.eu-1, so Spring
+        -- java -jar        | {"zones/eu-1":2}                        | dashes of zones.eu-1, so Spring
+        -- node             | {"zones/eu-1":2}                        |
+        --file a.yml        | {"level/org/shop":2}                    | the file lacks level.org,
+        --file a.yml        | {"level":null}                          |
+        --file a.properties | {"level/org/shop":2,"spring/a-b":1}     |
+        """)
+    void aFormThatItsLikelyReaderMisreadsGetsAWarning(String options, String entries, String expected) {
+        String warnings = String.join(
+                "\n", parse(options, "{\"level/org\":1}", entries).input().warnings());
+        assertTrue(expected == null ? warnings.isEmpty() : warnings.contains(expected), warnings);
+    }
+
     @Test
     void aProgramThatReadsItselfNeedsNoVariables() {
         ProgramConfig config = parse("--reload x", "{}", "{\"a-b\":1,\"a_b\":2}");
