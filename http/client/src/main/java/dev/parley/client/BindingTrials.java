@@ -52,6 +52,9 @@ final class BindingTrials {
         private volatile boolean finished;
         private volatile boolean over;
 
+        /** False while the rejection of another roll-out keeps the values of this one from the program. */
+        private volatile boolean delivered;
+
         Trial(long rollout) {
             this.rollout = rollout;
         }
@@ -78,8 +81,13 @@ final class BindingTrials {
      * @return the reason if this client has rejected one of them already, perhaps before a restart
      */
     Optional<String> begin(Set<Long> rollouts) {
+        boolean hasRefusedValues = !settled;
         settled = false;
         trials.keySet().retainAll(rollouts);
+        if (hasRefusedValues && !closed && rejection().isEmpty()) {
+            // A refusal is reported for a layer, and only the cluster knows which roll-outs it has rejected.
+            trials.values().forEach(trial -> report(trial, Status.TRYING));
+        }
         for (long rollout : rollouts) {
             Trial trial = new Trial(rollout);
             if (trials.putIfAbsent(rollout, trial) == null) {
@@ -87,7 +95,16 @@ final class BindingTrials {
             }
         }
         startThread();
-        return rejection();
+        Optional<String> rejection = rejection();
+        if (rejection.isEmpty()) {
+            trials.values().forEach(trial -> trial.delivered = true);
+        }
+        return rejection;
+    }
+
+    /** Whether this client has rejected every roll-out that the binding takes part in. */
+    boolean rejectsAll() {
+        return trials.values().stream().allMatch(trial -> trial.rejection.isPresent());
     }
 
     /** The program has taken the values. */
@@ -99,8 +116,9 @@ final class BindingTrials {
     /** @return false if no roll-out is under way */
     boolean reject(String reason) {
         List<Trial> open = trials.values().stream().filter(trial -> !trial.over).toList();
-        open.forEach(trial -> trial.rejection = trial.rejection.or(() -> Optional.of(reason)));
-        open.forEach(trial -> report(trial, Status.REJECTED));
+        List<Trial> suspects = open.stream().filter(trial -> trial.delivered).toList();
+        suspects.forEach(trial -> trial.rejection = trial.rejection.or(() -> Optional.of(reason)));
+        suspects.forEach(trial -> report(trial, Status.REJECTED));
         wake();
         return !open.isEmpty();
     }

@@ -153,7 +153,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         }
         Optional<String> earlierRejection = trials.begin(current.rollouts());
         if (earlierRejection.isPresent() && restoreStable(current, earlierRejection.get())) {
-            settle(current, current.scopes().keySet());
+            settleRejected(current, current.scopes().keySet());
             return;
         }
         try {
@@ -238,7 +238,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
             if (earlierRejection.isEmpty()) {
                 update(next);
             } else if (restoreStable(next, earlierRejection.get())) {
-                settle(next, next.scopes().keySet());
+                settleRejected(next, next.scopes().keySet());
             }
         }
     }
@@ -333,6 +333,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
         seen = state;
     }
 
+    /** Rejecting a scope rejects every roll-out in it, so the scopes are not reported while an innocent roll-out is under way. */
+    private void settleRejected(BoundState state, Set<String> toReport) {
+        settle(state, trials.rejectsAll() ? toReport : Set.of());
+    }
+
     /** A value that is still being rolled out may yet fail, so a restart must not fall back to it. */
     private void cacheIfStable(BoundState state) {
         if (state.rollouts().isEmpty()) {
@@ -376,7 +381,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
                     return;
                 }
                 if (current.rollouts().contains(rollout) && restoreStable(current, reason)) {
-                    settle(current, rejectedScopes);
+                    settleRejected(current, rejectedScopes);
                 }
             }
             reports.flush(account);

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Application bindings and the cache of the Java client against a real node. Each test has an application and a client name of its own. */
@@ -382,11 +383,7 @@ class JavaAppClientTest {
             boolean byPath, @TempDir Path caches) {
         String name = "alone-" + byPath;
         put(name + "/prod/db/max-size", "20");
-        String rollout = server.post("/v1/config-rollouts", """
-                {"changes":[{"path":"%s/prod/db/max-size","value":90}],
-                 "stages":[{"labels":"zone=a","for":"1h"}],"stop_when":{"rejected":2}}""".formatted(name))
-                .header("Location")
-                .orElseThrow();
+        String rollout = rollOutToleratingOneRejection(name, 90);
         bindCanary(name, byPath, caches.resolve("1")).close();
         awaitField(rollout, "/reports/0/status", "left");
 
@@ -446,5 +443,47 @@ class JavaAppClientTest {
             // No rule orders two spellings within one layer.
             awaitReport("spelled/prod/", "rejected", put("spelled/prod/db.readPools.eu1.max_size", "4"));
         }
+    }
+
+    /** The program refuses a size of 5000 at once, and rejects a size of 90 after it has accepted it. */
+    @ParameterizedTest
+    @CsvSource({"false, 90", "true, 90", "false, 5000", "true, 5000"})
+    void aToleratedRejectionDoesNotStopAnotherRollout(boolean byPath, int maxSize, @TempDir Path cache) {
+        String name = "tolerated-" + byPath + maxSize;
+        put(name + "/prod/db/max-size", "20");
+        String first;
+        String second;
+        try (var pool = bindCanary(name, byPath, cache)) {
+            first = rollOutToleratingOneRejection(name, maxSize);
+            if (maxSize == 90) {
+                awaitField(first, "/reports/0/status", "applied");
+                pool.reject("timeouts");
+            }
+            awaitField(first, "/reports/0/status", "rejected");
+            second = rollOut(name + "/prod/db/timeout", "\"1s\"");
+            awaitField(second, "/clients/read", "1");
+            if (!byPath) { // only the revision of an application shows that the binding has handled the change
+                long begun = server.get(second).json().at("/stages/0/revision").asLong();
+                until(() ->
+                        pool.revision() >= begun || server.get(second).json().has("reason"));
+            }
+        }
+        try (var pool = bindCanary(name, byPath, cache)) {
+            assertEquals(new Pool(20, Optional.empty()), pool.get());
+            pool.reject("still timeouts");
+            server.post(first + ":abort", "");
+
+            until(() ->
+                    server.get(second).json().at("/reports/0/status").asText().matches("applied|rejected"));
+            assertEquals("running", server.get(second).json().get("state").asText());
+            until(() -> pool.get().equals(new Pool(20, Optional.of(Duration.ofSeconds(1)))));
+        }
+    }
+
+    private static String rollOutToleratingOneRejection(String application, int maxSize) {
+        String plan = """
+                {"changes":[{"path":"%s/prod/db/max-size","value":%d}],
+                 "stages":[{"labels":"zone=a","for":"1h"}],"stop_when":{"rejected":2}}""".formatted(application, maxSize);
+        return server.post("/v1/config-rollouts", plan).header("Location").orElseThrow();
     }
 }
