@@ -37,7 +37,12 @@ public final class AccessAnswers {
 
     /** @param missing the permission that would help, as people write it */
     public static Problem denied(String missing) {
-        return Problem.of(ProblemType.FORBIDDEN, "The request needs the permission " + missing + ".")
+        return denied(missing, "");
+    }
+
+    /** @param alternative continues the sentence that names the permission */
+    public static Problem denied(String missing, String alternative) {
+        return Problem.of(ProblemType.FORBIDDEN, "The request needs the permission " + missing + alternative + ".")
                 .with(json -> json.name("missing").text(missing));
     }
 

@@ -162,7 +162,7 @@ public final class Caller {
         Optional<Permission> missing = judge.missing(user, need, true);
         if (missing.isPresent()) {
             trail.refused(need);
-            throw refusal(missing.get());
+            throw refusal(need, missing.get());
         }
         needs.add(need);
     }
@@ -187,19 +187,24 @@ public final class Caller {
         if (missing.isPresent()) {
             held.remove(watch);
             trail.refusedPart(need);
-            throw refusal(missing.get());
+            throw refusal(need, missing.get());
         }
         trail.about(need);
         return () -> held.remove(watch);
     }
 
-    private Problem refusal(Permission missing) {
+    private Problem refusal(Need need, Permission missing) {
+        // Without this hint, an administrator would grant the permission for all names.
+        String alternative = need instanceof Need.Somewhere somewhere
+                        && somewhere.suggested().equals(KeyRange.ALL)
+                ? ", or the same permission for only the names that the request concerns"
+                : "";
         return user.isEmpty()
                 ? Problem.of(
                                 ProblemType.UNAUTHENTICATED,
                                 "The request needs a token in the header Authorization: Bearer <token>.")
                         .withHeader("WWW-Authenticate", "Bearer")
-                : AccessAnswers.denied(missing.toString());
+                : AccessAnswers.denied(missing.toString(), alternative);
     }
 
     /** Whether a list may show this name. */

@@ -28,6 +28,10 @@ class DryRunRightsTest {
                     enforced.send(release("?dry_run=false", "app/a", ""), reader)
                             .status());
 
+            var refusal = enforced.send(release("", "app/a", ""), reader).json();
+            assertEquals("write config *", refusal.get("missing").asText());
+            assertTrue(refusal.get("detail").asText().contains("for only the names"), refusal::toString);
+
             String writer = enforced.user("writer", "read config app/*", "write config *");
             String since = "\"],\"since\":" + enforced.server().revision() + "}";
             assertEquals(
