@@ -126,6 +126,10 @@ public record Rollout(
         return new Rollout(id, paths, plan, node, author, comment, begun, next, newDue, why, atMillis, atRevision);
     }
 
+    public Rollout withoutReason() {
+        return in(state, due, "", changedMillis, revision);
+    }
+
     public Bytes encode() {
         BinaryWriter out = new BinaryWriter(512).i64(id).i32(paths.size());
         paths.forEach(out::key);

@@ -88,6 +88,7 @@ final class HealthQueryProcessTest {
             start("typo", "1h", "orders_eror_ratio<bool(1)").assertFails(ExitCode.FAILED, "no sample");
             start("typo", "1h", QUERY.replace("zone", "zoen")).assertFails(ExitCode.FAILED, "metrics and labels");
             start("typo", "1h", "max(").assertFails(ExitCode.FAILED, "parse error");
+            start("typo", "1h", "vector(0)<1").assertFails(ExitCode.FAILED, "needs bool");
 
             String good = start("good", "1s", QUERY).output().strip();
             String blind = start("blind", "1s", "vector(1)").output().strip();

@@ -125,10 +125,13 @@ public final class ConfigRolloutResource implements Resource {
         request.heap().require(HealthQueries.RESPONSE_BYTES_MAX);
         QueryResult result = healthQueries.evaluate(query);
         if (result.kind() != QueryResult.Kind.PASSING) {
+            // Without bool, a comparison that holds returns the metric itself, which is often 0 in a healthy service.
+            boolean mayLackBool = result.kind() == QueryResult.Kind.FAILING && !query.contains("bool");
             throw Problem.of(
                     ProblemType.HEALTH_QUERY_FAILED,
                     "/healthy",
-                    "The roll-out was not started, because its health query does not pass: " + result.detail() + ".");
+                    "Nothing was changed, because " + result.detail()
+                            + (mayLackBool ? "; a comparison needs bool, as in errors < bool 0.01." : "."));
         }
     }
 
@@ -184,7 +187,9 @@ public final class ConfigRolloutResource implements Resource {
             return details(caller, read, rollout, params);
         }
         JsonWriter json = new JsonWriter(1 << 10).object();
-        RolloutJson.summary(json, read.view(), rollout);
+        // A repeated request can find the roll-out stopped, with a client's reason that quotes values.
+        RolloutJson.summary(
+                json, read.view(), rollout.state() == Rollout.State.STOPPED ? rollout.withoutReason() : rollout);
         return json.end();
     }
 
