@@ -51,6 +51,9 @@ public final class EntryCodec {
     /** The level at which a stage of a roll-out passes only on fresh evidence from its instances and from its health query. */
     public static final int LEVEL_OF_TRIALS = 9;
 
+    /** From this level on, a stage of a roll-out makes up for the time in which none of its instances ran the new value. */
+    public static final int LEVEL_OF_STAGE_COVERAGE = 10;
+
     /** From this level on, an application can have a schema for its merged layers. */
     public static final int LEVEL_OF_APPLICATION_SCHEMAS = 10;
 

@@ -11,12 +11,22 @@ import java.util.Optional;
  * @param heardAge when the last report arrived that was worth recording
  * @param replacedAge when another session appeared under the same name, unless this one has reported since
  * @param vanished whether the session gave no verdict at the end of a stage, and has reported nothing new since
+ * @param firstHealthyAge when the session first reported that it was healthy; always empty below format level 10
  */
 public record TrialSession(
-        String id, TrialStatus status, long begunAge, long heardAge, Optional<Long> replacedAge, boolean vanished) {
+        String id,
+        TrialStatus status,
+        long begunAge,
+        long heardAge,
+        Optional<Long> replacedAge,
+        boolean vanished,
+        Optional<Long> firstHealthyAge) {
+    // Both flags share one stored byte, so a session without firstHealthyAge has the bytes of format level 9.
+    private static final int VANISHED = 1;
+    private static final int HAS_BEEN_HEALTHY = 2;
 
     public static TrialSession begin(String id, TrialStatus status, long age) {
-        return new TrialSession(id, status, age, age, Optional.empty(), false);
+        return new TrialSession(id, status, age, age, Optional.empty(), false, Optional.empty());
     }
 
     /** Whether the instance was still healthy when the time of the stage was over. */
@@ -36,32 +46,43 @@ public record TrialSession(
                 || (age < heardAge && status != TrialStatus.OFFERED && !reported.isFinal());
         // An instance that never reaches a verdict would otherwise hold the stage again after each "continue".
         boolean isStillStuck = vanished && status == TrialStatus.TRYING && reported == TrialStatus.TRYING;
-        return overtaken ? this : new TrialSession(id, reported, begunAge, age, Optional.empty(), isStillStuck);
+        return overtaken
+                ? this
+                : new TrialSession(id, reported, begunAge, age, Optional.empty(), isStillStuck, firstHealthyAge);
     }
 
     public TrialSession asReplaced(long age) {
         return status.isFinal() || replacedAge.isPresent()
                 ? this
-                : new TrialSession(id, status, begunAge, heardAge, Optional.of(age), vanished);
+                : new TrialSession(id, status, begunAge, heardAge, Optional.of(age), vanished, firstHealthyAge);
     }
 
     public TrialSession asVanished() {
-        return new TrialSession(id, status, begunAge, heardAge, replacedAge, true);
+        return new TrialSession(id, status, begunAge, heardAge, replacedAge, true, firstHealthyAge);
+    }
+
+    /** Records the time of the last report if that report was the first healthy one. */
+    public TrialSession withFirstHealthyAge() {
+        return status == TrialStatus.HEALTHY && firstHealthyAge.isEmpty()
+                ? new TrialSession(id, status, begunAge, heardAge, replacedAge, vanished, Optional.of(heardAge))
+                : this;
     }
 
     public void writeTo(BinaryWriter out) {
         out.text(id).u8(status.ordinal()).i64(begunAge).i64(heardAge).flag(replacedAge.isPresent());
         replacedAge.ifPresent(out::i64);
-        out.flag(vanished);
+        out.u8((vanished ? VANISHED : 0) | (firstHealthyAge.isPresent() ? HAS_BEEN_HEALTHY : 0));
+        firstHealthyAge.ifPresent(out::i64);
     }
 
     public static TrialSession read(BinaryReader in) {
-        return new TrialSession(
-                in.text(),
-                TrialStatus.read(in),
-                in.i64(),
-                in.i64(),
-                in.flag() ? Optional.of(in.i64()) : Optional.empty(),
-                in.flag());
+        String id = in.text();
+        TrialStatus status = TrialStatus.read(in);
+        long begunAge = in.i64();
+        long heardAge = in.i64();
+        Optional<Long> replacedAge = in.flag() ? Optional.of(in.i64()) : Optional.empty();
+        int flags = in.u8();
+        Optional<Long> firstHealthyAge = (flags & HAS_BEEN_HEALTHY) != 0 ? Optional.of(in.i64()) : Optional.empty();
+        return new TrialSession(id, status, begunAge, heardAge, replacedAge, (flags & VANISHED) != 0, firstHealthyAge);
     }
 }

@@ -244,6 +244,7 @@ final class RolloutHandler {
         }
         switch (decision.action()) {
             case WAIT -> {}
+            case EXTEND -> extendStage(run, rollout, review.missingMillis());
             case STOP -> takeBack(run, rollout, State.STOPPED, decision.reason());
             case PAUSE -> pause(run, rollout, decision.reason());
             case PAUSE_ONCE -> {
@@ -263,13 +264,12 @@ final class RolloutHandler {
         }
     }
 
-    /** Gives the current stage its whole time again. */
-    static void repeatStage(BatchContext run, Rollout rollout) {
-        long length = rollout.currentStage().length().toMillis();
-        long due = rollout.state() == State.PAUSED ? length : ClusterClock.ageMillis(run.map()) + length;
-        Rollout repeated =
+    /** Gives the current stage this much time from now on. */
+    static void extendStage(BatchContext run, Rollout rollout, long millis) {
+        long due = rollout.state() == State.PAUSED ? millis : ClusterClock.ageMillis(run.map()) + millis;
+        Rollout extended =
                 rollout.in(rollout.state(), due, rollout.reason(), rollout.changedMillis(), run.nextRevision());
-        run.commit(rollout.author(), put(run, repeated));
+        run.commit(rollout.author(), put(run, extended));
     }
 
     static Outcome recordQueryResult(BatchContext run, LeaderCommand.RecordQueryResult command) {

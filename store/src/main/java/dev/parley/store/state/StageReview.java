@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.PathTrail;
@@ -31,6 +32,8 @@ final class StageReview {
     enum Action {
         WAIT,
         PASS,
+        /** The instances are healthy, but have not run the value for long enough. */
+        EXTEND,
         PAUSE,
         /** Pauses for a lack of instances, which an operator accepts by continuing. */
         PAUSE_ONCE,
@@ -74,6 +77,7 @@ final class StageReview {
     private final Census allStages = new Census();
     private final Census thisStage = new Census();
     private final List<Reader> vanished = new ArrayList<>();
+    private final StageCoverage coverage = new StageCoverage();
     private int silent;
     private boolean awaitsReport;
     private boolean awaitsNewcomer;
@@ -95,12 +99,22 @@ final class StageReview {
             return Decision.WAIT;
         }
         Decision decision = objectionOfClients().or(this::objectionOfQuery).orElse(Decision.PASS);
+        if (decision.action() == Action.PASS && missingMillis() > 0) {
+            return new Decision(Action.EXTEND, "");
+        }
         return decision.action() != Action.PASS && timing.isRecovering(age) ? Decision.WAIT : decision;
     }
 
     /** The clients that {@link #decide} gave up on, with their overdue sessions marked. */
     List<Reader> vanished() {
         return vanished;
+    }
+
+    /** How much longer the instances must run the value. A stage without healthy instances gains nothing by waiting. */
+    long missingMillis() {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_STAGE_COVERAGE && thisStage.healthy > 0
+                ? coverage.missingMillis(rollout.currentStage().length().toMillis())
+                : 0;
     }
 
     private void count(Reader reader) {
@@ -129,6 +143,7 @@ final class StageReview {
         allStages.add(reader, isHealthy, hasVanished);
         if (isInThisStage(reader)) {
             thisStage.add(reader, isHealthy, hasVanished);
+            coverage.add(reader);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand.NoteSessions;
 import dev.parley.store.command.RolloutCommand.ReportTrial;
@@ -55,6 +56,7 @@ final class TrialHandler {
     static Outcome report(BatchContext run, ReportTrial report) {
         Optional<Rollout> rollout = underWay(run, report.rollout());
         Reader former = Rollouts.reader(run.map(), report.rollout(), report.client())
+                .map(stored -> withFirstHealthyAges(run, stored)) // for sessions from before an upgrade
                 .orElse(new Reader(report.client(), report.since(), Said.NOTHING));
         if (rollout.isEmpty() || former.said() == Said.REJECTED) {
             return new Outcome.Acknowledged();
@@ -70,8 +72,17 @@ final class TrialHandler {
         RolloutReports.put(
                 run,
                 rollout.get(),
-                report.status() == TrialStatus.REJECTED ? reader.asRejected(report.reason()) : reader);
+                report.status() == TrialStatus.REJECTED
+                        ? reader.asRejected(report.reason())
+                        : withFirstHealthyAges(run, reader));
         return new Outcome.Acknowledged();
+    }
+
+    private static Reader withFirstHealthyAges(BatchContext run, Reader reader) {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_STAGE_COVERAGE
+                        && !reader.sessions().isEmpty()
+                ? reader.mapSessions(TrialSession::withFirstHealthyAge)
+                : reader;
     }
 
     private static Reader withNewSession(Reader reader, ReportTrial report, long age) {
@@ -131,7 +142,8 @@ final class TrialHandler {
                     .filter(session -> !dead.contains(session))
                     .toList();
             RolloutReports.put(run, rollout, reader.withSessions(others));
-            RolloutHandler.repeatStage(run, rollout);
+            RolloutHandler.extendStage(
+                    run, rollout, rollout.currentStage().length().toMillis());
         }
     }
 

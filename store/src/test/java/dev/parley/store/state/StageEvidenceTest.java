@@ -20,6 +20,7 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.rollout.Audience;
@@ -253,6 +254,82 @@ final class StageEvidenceTest {
 
         assertEquals(RUNNING, after(49));
         assertEquals(FINISHED, after(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, FINISHED", "10, RUNNING"})
+    void aCanaryThatStartsInTheLastSecondsPassesTheStageOnlyInOlderEntries(int level, Rollout.State expected) {
+        begin(level, 1, Optional.empty());
+        after(58);
+        live.put("web-1/a", HEALTHY);
+        assertEquals(expected, after(59));
+        assertEquals(FINISHED, after(3));
+    }
+
+    @Test
+    void aSessionBelowLevelTenKeepsItsStoredFormAndItsTimeAcrossTheUpgrade() {
+        begin(9, 1, Optional.empty());
+        live.put("web-1/a", HEALTHY);
+        after(50);
+        var session = Rollouts.reader(script.map, id, "web-1")
+                .orElseThrow()
+                .sessions()
+                .getFirst();
+        var stored = new BinaryWriter(32);
+        session.writeTo(stored);
+        var released =
+                new BinaryWriter(32).text("a").u8(2).i64(session.begunAge()).i64(session.heardAge());
+        assertEquals(released.flag(false).flag(false).toBytes(), stored.toBytes());
+
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
+
+        assertEquals(FINISHED, after(11));
+    }
+
+    @Test
+    void theTimeBeforeACanaryIsFirstHealthyDoesNotCount() {
+        begin();
+        live.put("web-1/a", TRYING);
+        after(100);
+        live.put("web-1/a", HEALTHY);
+        after(30);
+        report("web-1/a", TRYING); // one failed check does not restart the count
+        assertEquals(RUNNING, after(29));
+        assertEquals(FINISHED, after(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 60", "45, 106"})
+    void onlyALongGapBetweenCanariesExtendsTheStage(int gapSeconds, int stageSeconds) {
+        beginWithCanary();
+        after(10);
+        live.put("web-1/a", LEFT);
+        after(gapSeconds);
+        IntStream.range(2, 22).forEach(i -> live.put("web-" + i + "/a", HEALTHY));
+        assertEquals(RUNNING, after(stageSeconds - gapSeconds - 10));
+        assertEquals(FINISHED, after(1));
+    }
+
+    @Test
+    void anExtendedStageNeedsAnotherConfirmation() {
+        begin();
+        after(58);
+        live.put("web-1/a", HEALTHY);
+        after(10);
+        live.clear();
+        assertEquals(PAUSED, after(80));
+        assertReason("web-1 stopped reporting");
+    }
+
+    @Test
+    void aStageEndsAlthoughItsCanaryHasHadMoreSessionsThanAreKept() {
+        begin();
+        for (int second = 0; second <= 60; second++) {
+            report("web-1/" + second, HEALTHY);
+            after(1);
+            report("web-1/" + second, LEFT);
+        }
+        assertEquals(FINISHED, rollout().state());
     }
 
     @Test
