@@ -130,7 +130,7 @@ public final class ConfigRolloutResource implements Resource {
             throw Problem.of(
                     ProblemType.HEALTH_QUERY_FAILED,
                     "/healthy",
-                    "Nothing was changed, because " + result.detail()
+                    "The node tried the query, but " + result.detail()
                             + (mayLackBool ? "; a comparison needs bool, as in errors < bool 0.01." : "."));
         }
     }
