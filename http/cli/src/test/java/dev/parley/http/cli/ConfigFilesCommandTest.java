@@ -420,6 +420,8 @@ final class ConfigFilesCommandTest {
         failsWithoutAChange(64, "c.env: at least 10001 changes", "apply", write("c.env", variables(10_001)));
         Result together = config("plan", write("c.env", variables(10_000)), file);
         assertTrue(together.out().isEmpty() && together.err().contains("make 10001 changes"), together::err);
+        server.put("/v1/config/c/_base/db", "{\"pool\":1}");
+        failsWithoutAChange(64, "c.env: at least 10001 changes", "apply", write("c.env", variables(10_002)));
     }
 
     private static String variables(int count) {

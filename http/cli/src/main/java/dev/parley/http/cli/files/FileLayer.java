@@ -53,8 +53,8 @@ public final class FileLayer {
         settings.remove(setting);
     }
 
-    int settingCount() {
-        return settings.size();
+    Set<String> settingNames() {
+        return settings.keySet();
     }
 
     boolean isEmpty() {

@@ -55,7 +55,7 @@ final class LayerDiff {
         this.stored = stored;
         this.prune = prune;
         // Comparing a huge file takes seconds, so a file that cannot fit is refused first.
-        long writes = stored.writesAtLeast(files.settingCount());
+        long writes = stored.writesAtLeast(files.settingNames());
         if (writes > Limits.CHANGES_PER_PROPOSAL_MAX) {
             throw new ConfigException(files.origin() + ": at least " + writes
                     + " changes are needed, but a release holds at most " + Limits.CHANGES_PER_PROPOSAL_MAX);

@@ -2,6 +2,7 @@ package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +10,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The stored entries below one prefix, with objects split into their members as a file's objects are. A file cannot say whether {@code db:
@@ -47,14 +50,21 @@ final class StoredLayer {
         return values;
     }
 
-    /** A lower bound for the writes that this many settings need. An entry that is an object can take any number of them in one write. */
-    long writesAtLeast(int settings) {
-        return objects.isEmpty()
-                ? settings
-                        - values.values().stream()
-                                .mapToLong(StoredLayer::leaves)
-                                .sum()
-                : 0;
+    /** A lower bound for the writes that the settings need. Those that may belong to a stored object can share one write. */
+    long writesAtLeast(Set<String> settings) {
+        Set<String> ofObjects = objects.keySet().stream()
+                .map(PropertyNames::of)
+                .map(StoredLayer::firstWord)
+                .collect(Collectors.toSet());
+        long separate = settings.stream()
+                .filter(name -> ofObjects.isEmpty() || !ofObjects.contains(firstWord(name)))
+                .count();
+        return separate
+                - values.values().stream().mapToLong(StoredLayer::leaves).sum();
+    }
+
+    private static String firstWord(String name) {
+        return LineForms.variableName(name).split("_", 2)[0];
     }
 
     private static long leaves(JsonNode value) {
