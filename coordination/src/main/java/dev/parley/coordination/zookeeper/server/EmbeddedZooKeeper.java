@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -40,12 +39,17 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final AtomicBoolean diskFull = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CountDownLatch started = new CountDownLatch(1);
-    private volatile BooleanSupplier mayJoinQuorum = () -> true;
+    private final QuorumCheck quorumCheck;
     private volatile Server server;
 
     private EmbeddedZooKeeper(
-            EmbeddedConfig config, MembershipStore memberships, LocalDisk disk, Consumer<String> onFault) {
+            EmbeddedConfig config,
+            MembershipStore memberships,
+            QuorumCheck quorumCheck,
+            LocalDisk disk,
+            Consumer<String> onFault) {
         this.memberships = memberships;
+        this.quorumCheck = quorumCheck;
         this.disk = disk;
         this.onFault = onFault;
         this.server = startServer(config);
@@ -88,10 +92,11 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     public static Opening open(
             EmbeddedConfig config,
             MembershipStore memberships,
+            QuorumCheck quorumCheck,
             boolean firstFormation,
             Optional<Path> backups,
             Consumer<String> onFault) {
-        return open(config, memberships, firstFormation, backups, onFault, LocalDisk.REAL);
+        return open(config, memberships, quorumCheck, firstFormation, backups, onFault, LocalDisk.REAL);
     }
 
     static Opening open(
@@ -100,12 +105,13 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             Optional<Path> backups,
             Consumer<String> onFault,
             LocalDisk disk) {
-        return open(config, MembershipStore.FOUNDING_ONLY, firstFormation, backups, onFault, disk);
+        return open(config, MembershipStore.FOUNDING_ONLY, QuorumCheck.NONE, firstFormation, backups, onFault, disk);
     }
 
     private static Opening open(
             EmbeddedConfig config,
             MembershipStore memberships,
+            QuorumCheck quorumCheck,
             boolean firstFormation,
             Optional<Path> backups,
             Consumer<String> onFault,
@@ -113,7 +119,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         JvmSettings.apply();
         config.tls().ifPresent(ZooKeeperTls::apply);
         try {
-            return openData(config, memberships, firstFormation, backups, onFault, disk);
+            return openData(config, memberships, quorumCheck, firstFormation, backups, onFault, disk);
         } catch (UncheckedIOException failure) {
             throw ServerStartException.of(config, failure);
         }
@@ -122,6 +128,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private static Opening openData(
             EmbeddedConfig config,
             MembershipStore memberships,
+            QuorumCheck quorumCheck,
             boolean firstFormation,
             Optional<Path> backups,
             Consumer<String> onFault,
@@ -146,7 +153,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             setAside = Optional.of(aside);
         }
         prepare(config, memberships, firstFormation && setAside.isEmpty());
-        return new Opening.Started(new EmbeddedZooKeeper(config, memberships, disk, onFault), setAside);
+        return new Opening.Started(new EmbeddedZooKeeper(config, memberships, quorumCheck, disk, onFault), setAside);
     }
 
     /** Whether the directory holds no ZooKeeper data yet: one of the conditions of a first formation. */
@@ -240,7 +247,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             var storage = new DurableSnapLog(wanted.dataDir(), disk, listener);
             Server begun = standalone
                     ? StandaloneServer.start(wanted, storage)
-                    : QuorumMember.start(wanted, storage, memberships, () -> mayJoinQuorum.getAsBoolean());
+                    : QuorumMember.start(wanted, storage, memberships, quorumCheck);
             starting.set(false);
             if (!failures.isEmpty()) {
                 begun.close();
@@ -350,15 +357,6 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         FOLLOWER,
         /** Without a leader; clients are not served. */
         LOOKING
-    }
-
-    /**
-     * Sets a check that runs after each election, before a leader can overwrite this server's log, or this server the logs of others.
-     *
-     * @param check may block for a few seconds; if it returns false, the server returns to the election
-     */
-    public void beforeJoiningQuorum(BooleanSupplier check) {
-        mayJoinQuorum = check;
     }
 
     public Mode mode() {

@@ -9,7 +9,6 @@ import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
@@ -51,15 +50,11 @@ final class QuorumMember implements Server {
         private final DurableSnapLog storage;
         private final ObservedDatabase database;
         private final MembershipStore memberships;
-        private final BooleanSupplier mayJoinQuorum;
+        private final QuorumCheck quorumCheck;
 
-        Main(
-                EmbeddedConfig config,
-                DurableSnapLog storage,
-                MembershipStore memberships,
-                BooleanSupplier mayJoinQuorum) {
+        Main(EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships, QuorumCheck quorumCheck) {
             this.memberships = memberships;
-            this.mayJoinQuorum = mayJoinQuorum;
+            this.quorumCheck = quorumCheck;
             this.config = config;
             this.storage = storage;
             this.database = new ObservedDatabase(storage);
@@ -73,7 +68,8 @@ final class QuorumMember implements Server {
                 public void setZabState(ZabState phase) {
                     // Leaders and followers pass this point before they exchange any data. After an exception,
                     // ZooKeeper returns to the election.
-                    if (phase == ZabState.DISCOVERY && !mayJoinQuorum.getAsBoolean()) {
+                    if (phase == ZabState.DISCOVERY
+                            && !quorumCheck.mayJoin((int) getCurrentVote().getId())) {
                         throw new IllegalStateException("this server must not join the elected quorum");
                     }
                     timeouts.enter(phase, this);
@@ -170,7 +166,7 @@ final class QuorumMember implements Server {
 
     /** Takes over {@code storage}. */
     static QuorumMember start(
-            EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships, BooleanSupplier mayJoinQuorum) {
+            EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships, QuorumCheck quorumCheck) {
         QuorumPeerConfig parsed = new QuorumPeerConfig();
         try {
             parsed.parseProperties(properties(config));
@@ -179,7 +175,7 @@ final class QuorumMember implements Server {
         } catch (QuorumPeerConfig.ConfigException invalid) {
             throw new IllegalArgumentException("ZooKeeper refuses its settings: " + invalid.getMessage(), invalid);
         }
-        Main main = new Main(config, storage, memberships, mayJoinQuorum);
+        Main main = new Main(config, storage, memberships, quorumCheck);
         Thread thread =
                 Thread.ofPlatform().name("zookeeper-" + config.myId()).daemon().start(() -> main.run(parsed));
         QuorumMember member = new QuorumMember(main, thread);

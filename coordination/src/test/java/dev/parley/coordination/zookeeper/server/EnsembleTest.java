@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -99,12 +100,21 @@ final class EnsembleTest {
     void aMemberJoinsNoQuorumUntilItsCheckAllowsIt() throws Exception {
         stop(1);
         stop(2);
+        stop(3);
+        var elected = new AtomicInteger();
         var allowed = new AtomicBoolean();
         var refusals = new CountDownLatch(2);
-        running.get(3).beforeJoiningQuorum(() -> {
+        QuorumCheck check = leader -> {
+            elected.set(leader);
             refusals.countDown();
             return allowed.get();
-        });
+        };
+        var opening = EmbeddedZooKeeper.open(
+                config(3), MembershipStore.FOUNDING_ONLY, check, false, Optional.empty(), fault -> {});
+        running.put(
+                3,
+                assertInstanceOf(EmbeddedZooKeeper.Opening.Started.class, opening)
+                        .server());
         start(1, false);
 
         assertTrue(refusals.await(2, TimeUnit.MINUTES), "the member did not return to the election");
@@ -112,6 +122,7 @@ final class EnsembleTest {
 
         allowed.set(true);
         awaitServing(3);
+        assertEquals(EmbeddedZooKeeper.Mode.LEADER, running.get(elected.get()).mode());
     }
 
     @Test

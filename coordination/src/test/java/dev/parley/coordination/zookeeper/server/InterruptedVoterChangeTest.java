@@ -313,7 +313,7 @@ final class InterruptedVoterChangeTest {
         void start() {
             killAt = Optional.empty();
             killed = false;
-            var opening = EmbeddedZooKeeper.open(config, this, false, Optional.empty(), fault -> {});
+            var opening = EmbeddedZooKeeper.open(config, this, QuorumCheck.NONE, false, Optional.empty(), fault -> {});
             server = Optional.of(assertInstanceOf(EmbeddedZooKeeper.Opening.Started.class, opening)
                     .server());
         }

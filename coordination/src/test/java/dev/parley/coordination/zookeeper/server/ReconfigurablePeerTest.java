@@ -62,6 +62,7 @@ final class ReconfigurablePeerTest {
                     EmbeddedZooKeeper.open(
                             config.withTickTimeMillis(2_000),
                             stores.get(config.myId() - 1),
+                            QuorumCheck.NONE,
                             true,
                             Optional.empty(),
                             fault -> {});

@@ -37,7 +37,6 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
     private static final String PROBLEM = "history-conflict";
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
-    private static final Duration ANSWER_POLL = Duration.ofMillis(2);
 
     /**
      * @param members the URLs of the other nodes that are known without ZooKeeper
@@ -69,8 +68,11 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
         this.runtime = runtime;
         this.parts = parts;
         this.identity = setup.directory().identity();
-        this.probes = runtime.own(
-                new HistoryProbes(setup.cluster(), runtime.environment().nanos()));
+        this.probes = runtime.own(new HistoryProbes(
+                setup.cluster().id(),
+                setup.cluster().secret(),
+                setup.cluster().peers(),
+                runtime.environment().nanos()));
         this.membersBeforeRecovery =
                 identity.newLog().isPresent() ? parts.members().get() : List.of();
     }
@@ -95,7 +97,8 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
             StartTask.result(parts.listening());
             while (!checkStart() && runtime.stop().of(RETRY_PAUSE)) {}
         }
-        parts.server().beforeJoiningQuorum(this::mayJoinQuorum);
+        var gate = new QuorumGate(probes, parts.own()::report, this::urls, runtime.stop());
+        parts.server().beforeJoiningQuorum(leader -> gate.mayJoin(leader) && !stopped.isDone());
         Thread.ofVirtual().name("history-guard").start(this::watch);
         return !stopped.isDone() && !runtime.stop().isOver();
     }
@@ -143,24 +146,6 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
         }
         EmbeddedZooKeeper.setAsideData(setup.directory().zookeeper());
         new EnsembleGuard(setup.directory().path()).forgetMembership();
-    }
-
-    /** Waits only for a majority of the voters, so that a failed leader does not delay its own replacement. */
-    private boolean mayJoinQuorum() {
-        HistoryReport own = parts.own().report();
-        HistoryProbes.Round round = probes.send(own, own.chain().isEmpty() ? Set.of() : urls());
-        while (!round.done().isDone()
-                && !HistoryRule.confirmsQuorum(own, round.answers())
-                && runtime.stop().of(ANSWER_POLL)) {}
-        List<HistoryReport> answers = List.copyOf(round.answers());
-        if (new HistoryRule(parts.own().report(), answers)
-                        .decide(Intent.JOIN_QUORUM)
-                        .isEmpty()
-                && !stopped.isDone()) {
-            return true;
-        }
-        runtime.stop().of(RETRY_PAUSE);
-        return false;
     }
 
     private void watch() {

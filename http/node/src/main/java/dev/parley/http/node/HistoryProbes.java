@@ -1,6 +1,7 @@
 package dev.parley.http.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.node.history.HistoryReport;
 import dev.parley.store.data.Limits;
@@ -33,7 +34,8 @@ final class HistoryProbes implements AutoCloseable {
 
     private record Received(HistoryReport report, long atNanos) {}
 
-    private final ClusterAccess cluster;
+    private final String cluster;
+    private final PeerHttp peers;
     private final PeerClient client;
     private final LongSupplier nanos;
     private final Map<String, Received> byUrl = new ConcurrentSkipListMap<>();
@@ -43,16 +45,17 @@ final class HistoryProbes implements AutoCloseable {
 
     private boolean closed;
 
-    HistoryProbes(ClusterAccess cluster, LongSupplier nanos) {
+    HistoryProbes(String cluster, String secret, PeerHttp peers, LongSupplier nanos) {
         this.cluster = cluster;
-        this.client = new PeerClient(cluster.secret(), cluster.peers(), TIMEOUT);
+        this.peers = peers;
+        this.client = new PeerClient(secret, peers, TIMEOUT);
         this.nanos = nanos;
     }
 
     /** Records the report in another node's probe. Another cluster may probe this address because one of its nodes once had it. */
     void received(String text) {
         HistoryReport.decode(text)
-                .filter(report -> report.sender().cluster().equals(cluster.id()))
+                .filter(report -> report.sender().cluster().equals(cluster))
                 .ifPresent(this::remember);
     }
 
@@ -129,7 +132,7 @@ final class HistoryProbes implements AutoCloseable {
 
     private synchronized Optional<HttpClient> connections() {
         if (connections == null && !closed) {
-            connections = cluster.peers().client(TIMEOUT);
+            connections = peers.client(TIMEOUT);
         }
         return Optional.ofNullable(connections);
     }

@@ -4,6 +4,7 @@ import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.coordination.zookeeper.server.Membership;
 import dev.parley.coordination.zookeeper.server.MembershipStore;
+import dev.parley.coordination.zookeeper.server.QuorumCheck;
 import dev.parley.coordination.zookeeper.server.ServerStartException;
 import dev.parley.coordination.zookeeper.voters.ServerRecord;
 import dev.parley.http.node.config.ZooKeeperPeer;
@@ -14,7 +15,6 @@ import dev.parley.http.node.ensemble.StoredVoters;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.replica.FaultHandler;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** The {@link OwnServer} of a node, whether the node started with it or gets it later. Thread-safe. */
 final class NodeServer implements OwnServer, AutoCloseable {
@@ -22,7 +22,7 @@ final class NodeServer implements OwnServer, AutoCloseable {
     private final NodeSetup setup;
     private final FaultHandler faults;
     private volatile Optional<Running> running = Optional.empty();
-    private volatile BooleanSupplier mayJoinQuorum = () -> true;
+    private volatile QuorumCheck quorumCheck = QuorumCheck.NONE;
     private boolean closed;
 
     NodeServer(NodeSetup setup, FaultHandler faults) {
@@ -38,9 +38,9 @@ final class NodeServer implements OwnServer, AutoCloseable {
         return ensemble;
     }
 
-    /** Applies to the servers that start later; see {@link EmbeddedZooKeeper#beforeJoiningQuorum}. */
-    void beforeJoiningQuorum(BooleanSupplier check) {
-        mayJoinQuorum = check;
+    /** Applies to the servers that start later. */
+    void beforeJoiningQuorum(QuorumCheck check) {
+        quorumCheck = check;
     }
 
     @Override
@@ -97,14 +97,12 @@ final class NodeServer implements OwnServer, AutoCloseable {
             var opening = EmbeddedZooKeeper.open(
                     access.embedded(setup.directory().zookeeper()).orElseThrow(),
                     store,
+                    quorumCheck,
                     firstFormation,
                     setup.config().backups(),
                     why -> faults.fault(why, new IllegalStateException(why)));
             return switch (opening) {
-                case EmbeddedZooKeeper.Opening.Started started -> {
-                    started.server().beforeJoiningQuorum(mayJoinQuorum);
-                    yield started.server();
-                }
+                case EmbeddedZooKeeper.Opening.Started started -> started.server();
                 case EmbeddedZooKeeper.Opening.Refused refused -> throw new StartFailure(refused.message());
             };
         } catch (ServerStartException failure) {

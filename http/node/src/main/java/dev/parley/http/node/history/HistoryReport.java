@@ -67,6 +67,10 @@ public record HistoryReport(
         }
     }
 
+    public boolean runsServer(int id) {
+        return voters.self() == id;
+    }
+
     boolean divergesFrom(HistoryReport other) {
         return log.equals(other.log) && chain.relationTo(other.chain) == HistoryChain.Relation.DIVERGED;
     }

@@ -70,6 +70,18 @@ public final class HistoryRule {
                 .or(() -> find(Cause.UNDECIDED, other -> intent != Intent.CONTINUE && blocksQuorum(other)));
     }
 
+    /**
+     * Whether the node's server may synchronize with the elected server. It never follows a leader with another history, even while the
+     * conflict is undecided. A stale node that merely claims the leader's id does not count.
+     */
+    public boolean mayJoinQuorumOf(int leader) {
+        List<HistoryReport> claimants = Stream.concat(Stream.of(own), others.stream())
+                .filter(node -> node.runsServer(leader))
+                .toList();
+        boolean hasDiverged = !claimants.isEmpty() && claimants.stream().allMatch(own::divergesFrom);
+        return !hasDiverged && decide(Intent.JOIN_QUORUM).isEmpty();
+    }
+
     /** The nodes of this cluster that hold another history, whichever side has to yield. */
     public List<HistoryReport> conflicts() {
         return others.stream()

@@ -2,6 +2,7 @@ package dev.parley.http.node.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.node.history.HistoryReport.Phase;
 import dev.parley.http.node.history.HistoryReport.VoterList;
@@ -114,6 +115,7 @@ final class HistoryRuleTest {
                     for (String log : List.of("", "old", "unrelated")) {
                         HistoryReport stale = report(phase, log, List.of(), voters, chain);
                         assertContinues(second, stale, third);
+                        assertTrue(new HistoryRule(second, List.of(stale, third)).mayJoinQuorumOf(3));
                         assertContinues(nonVoter, stale, second, third);
                     }
                 }
