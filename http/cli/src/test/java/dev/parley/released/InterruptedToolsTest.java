@@ -60,9 +60,14 @@ final class InterruptedToolsTest {
         RELEASE.unpackData(data());
         UUID oldLog = TableMigration.inspect(data().resolve("tables")).log().orElseThrow();
 
+        long flushed =
+                TableMigration.inspect(data().resolve("tables")).position().revision();
         interruptEverywhere("run parley recover --new-log again", data -> {
             SurvivorRecovery.Recovered recovered = SurvivorRecovery.run(data, FLOOR, environment);
             assertTrue(new NodeIdentity(data.resolve("identity")).formerLogs().contains(oldLog.toString()));
+            // That release did not record which entries were committed.
+            assertEquals(flushed, recovered.confirmedRevision());
+            assertTrue(flushed < recovered.revision());
             return recovered.revision();
         });
     }

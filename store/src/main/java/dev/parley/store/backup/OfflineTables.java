@@ -2,7 +2,6 @@ package dev.parley.store.backup;
 
 import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.replica.Applier;
-import dev.parley.store.state.StateMachine.Applied;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.TableConfig;
@@ -64,9 +63,9 @@ public final class OfflineTables {
     }
 
     /** @throws StoreFailure if the entry cannot be applied */
-    public static Applied apply(Applier applier, StoredEntry entry) {
+    public static Applier.Step.Done apply(Applier applier, StoredEntry entry) {
         return switch (applier.apply(entry)) {
-            case Applier.Step.Done done -> done.applied();
+            case Applier.Step.Done done -> done;
             case Applier.Step.Impossible(String problem, String detail) ->
                 throw new StoreFailure("cannot replay the log (" + problem + "): " + detail);
         };

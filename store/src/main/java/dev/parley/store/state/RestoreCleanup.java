@@ -83,7 +83,7 @@ public final class RestoreCleanup {
         List<Leases.Lease> leases = new ArrayList<>();
         Leases.visit(map, leases::add);
         leases.forEach(lease -> Leases.put(map, lease.withLeft(lease.ttl())));
-        RevisionJump.commit(map, revision, NODE, hashing -> {
+        RevisionJump.commit(map, new RevisionGap(ClusterState.revision(map), revision), NODE, hashing -> {
             List<Change> changes = new ArrayList<>(RolloutHandler.endAll(hashing, before, revision));
             DROPPED.forEach(dropped -> removeKeys(hashing, dropped, before, revision, changes));
             if (isCopy) {

@@ -22,8 +22,9 @@ public final class RevisionJump {
      * @param tool appears in the history in place of a node's id
      * @param writes makes the changes of the new revision in the map that it is given, and returns them
      */
-    public static void commit(StateMap map, long revision, String tool, Function<StateMap, List<Change>> writes) {
-        long before = ClusterState.revision(map);
+    public static void commit(StateMap map, RevisionGap gap, String tool, Function<StateMap, List<Change>> writes) {
+        long before = gap.before();
+        long revision = gap.next();
         var hashing = new HashingStateMap(map, before);
         var record = new RevisionRecord(
                 revision, ClusterState.timeMillis(map), tool, "", List.copyOf(writes.apply(hashing)));
@@ -32,7 +33,7 @@ public final class RevisionJump {
             ConfigArchive.open(map, ConfigArchive.Retention.AGREED, before)
                     .add(ConfigHistoryItem.of(map, record, KeyRange.ALL));
         }
-        RevisionGap.put(map, new RevisionGap(before, revision));
+        RevisionGap.put(map, gap);
         SystemKeys.putNumber(map, SystemKeys.REVISION, revision);
         hashing.end();
     }

@@ -19,6 +19,7 @@ public final class WatchCursor {
 
     private final Watch watch;
     private long next;
+    private boolean hasStarted;
 
     /** @param from the first revision to be seen; one that does not exist yet is waited for */
     public WatchCursor(Watch watch, long from) {
@@ -69,6 +70,13 @@ public final class WatchCursor {
         if (next < compactionRevision) {
             return new Step.Gone(compactionRevision);
         }
+        if (!hasStarted && next <= newest) {
+            Optional<RevisionGap> gap = RevisionGap.invalidating(view, next - 1);
+            if (gap.isPresent()) {
+                return new Step.Gone(gap.get().next());
+            }
+        }
+        hasStarted = true;
         long last = Math.min(newest, next + RECORDS_PER_STEP_MAX - 1);
         while (next <= last) {
             Optional<RevisionRecord> record = view.revision(next);

@@ -12,7 +12,9 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.TreeStateMap;
 import dev.parley.store.data.Version;
 import dev.parley.store.proof.HandMadeRevisions;
+import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.state.RestoreCleanup;
+import dev.parley.store.state.RevisionJump;
 import dev.parley.store.watch.Watch.Filter;
 import dev.parley.store.watch.WatchCursor.Step;
 import java.nio.ByteBuffer;
@@ -76,6 +78,23 @@ final class WatchCursorTest {
 
     private static Step changed(long revision, String... keys) {
         return new Step.Changed(revision, List.of(keys).stream().map(Key::of).toList());
+    }
+
+    @Test
+    void aWatchPassesUnconfirmedRevisionsButCannotResumeAfterThem() {
+        commit("a1");
+        commit("a2");
+        commit("a3");
+        long recovered = 3 + RevisionGap.SIZE;
+        RevisionJump.commit(map, new RevisionGap(1, 3, recovered), "recover", unchanged -> List.of());
+
+        var confirmed = new WatchCursor(prefix("a"), 2);
+        assertEquals(changed(2, "a2"), step(confirmed));
+        assertEquals(changed(3, "a3"), step(confirmed));
+        assertEquals(new Step.Passed(), step(confirmed));
+        assertEquals(new Step.Gone(recovered), step(new WatchCursor(prefix("a"), 3)));
+        assertEquals(new Step.Gone(recovered), step(new WatchCursor(prefix("a"), 4)));
+        assertEquals(new Step.AtEnd(), step(new WatchCursor(prefix("a"), recovered)));
     }
 
     @Test

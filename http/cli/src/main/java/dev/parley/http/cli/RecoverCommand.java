@@ -47,6 +47,7 @@ final class RecoverCommand extends PrintingCommand {
                     .put("former_log", recovered.former().toString())
                     .put("applied_index", recovered.appliedIndex())
                     .put("revision", recovered.revision())
+                    .put("confirmed_revision", recovered.confirmedRevision())
                     .put("replayed_entries", recovered.replayedEntries().orElse(0))
                     .put("first_revision", recovered.jump().to());
             AboveOption.warning(recovered.jump()).ifPresent(warning -> warn(result, warning));
@@ -59,10 +60,19 @@ final class RecoverCommand extends PrintingCommand {
                             + ", and the cluster continues at revision "
                             + recovered.jump().to()
                             + System.lineSeparator()
+                            + unconfirmed(recovered)
                             + "start this node first; it serves alone, and the others join with empty directories");
         } catch (StartFailure failure) {
             throw new CommandFailure(ExitCode.FAILED, failure.getMessage());
         }
+    }
+
+    private static String unconfirmed(SurvivorRecovery.Recovered recovered) {
+        return recovered.confirmedRevision() == recovered.revision()
+                ? ""
+                : "the revisions after " + recovered.confirmedRevision()
+                        + " are unconfirmed: the lost nodes may have given them to other writes"
+                        + System.lineSeparator();
     }
 
     private static String sources(Optional<Integer> replayed) {

@@ -316,6 +316,34 @@ final class DisasterTest {
     }
 
     @Test
+    void aWatchCannotResumeAfterARevisionThatTheSurvivorNeverSawCommitted() throws IOException {
+        start(1, Map.of());
+        awaitReady(1);
+        write(1);
+        long confirmed = status(1).path("revision").asLong();
+        Path mark = data(1).resolve("identity/committed");
+        byte[] earlierMark = Files.readAllBytes(mark);
+        write(1);
+        stopAll();
+        // The later entries now look like the proposals of a leader that was cut off.
+        Files.write(mark, earlierMark);
+
+        String printed = recover(1);
+        assertTrue(printed.contains("the revisions after " + confirmed + " are unconfirmed"), printed);
+        start(1, Map.of());
+        assertNothingLost(1);
+        String watch = "/v1/watch?prefix=k&wait=1s&from=";
+        assertEquals(
+                200,
+                client.send(httpPort(1), "GET", watch + (confirmed + 1), "", "Accept: application/json")
+                        .status());
+        assertEquals(
+                410,
+                client.send(httpPort(1), "GET", watch + (confirmed + 2), "", "Accept: application/json")
+                        .status());
+    }
+
+    @Test
     void verifyCoversTheChatHistory() throws IOException {
         start(1, Map.of());
         awaitReady(1);

@@ -128,8 +128,9 @@ public final class WatchResource implements Resource {
         if (from.get().revision() < compacted) {
             throw read.mark(Compaction.problem(from.get().field(), compacted));
         }
-        Optional<RevisionGap> gap = RevisionGap.at(read.view(), from.get().revision());
-        if (gap.isPresent() && from.get().revision() > gap.get().before() + 1) {
+        Optional<RevisionGap> gap =
+                RevisionGap.invalidating(read.view(), from.get().revision() - 1);
+        if (gap.isPresent()) {
             throw read.mark(Compaction.problem(from.get().field(), gap.get().next()));
         }
         return from.get().revision();

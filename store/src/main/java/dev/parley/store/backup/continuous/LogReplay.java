@@ -83,7 +83,7 @@ public final class LogReplay {
     private static void applyPart(Path tables, StoredEntry entry, long wanted, LongSupplier nanos) {
         List<StateMachine.Answer> answers;
         try (TableStore trial = open(tables)) {
-            if (!(apply(new Applier(trial, Applier.Machine.real()), entry) instanceof Applied.Batch batch)) {
+            if (!(apply(new Applier(trial, Applier.Machine.real()), entry).applied() instanceof Applied.Batch batch)) {
                 return;
             }
             answers = batch.answers();

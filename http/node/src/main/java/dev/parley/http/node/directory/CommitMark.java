@@ -27,7 +27,13 @@ public final class CommitMark implements AutoCloseable {
     private static final String FILE = "identity/committed";
     private static final int BYTES = 32;
 
-    record Committed(UUID log, long index, long stamp) {}
+    record Committed(UUID log, long index, long stamp) {
+
+        /** A follower can see a commit before its own disk has the entry. Earlier entries of the same leader are committed too. */
+        boolean covers(StoredEntry entry) {
+            return entry.stamp() <= stamp && StoredEntry.epochOf(entry.stamp()) == StoredEntry.epochOf(stamp);
+        }
+    }
 
     private final FileChannel channel;
     private final UUID log;

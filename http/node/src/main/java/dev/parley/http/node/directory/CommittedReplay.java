@@ -2,12 +2,7 @@ package dev.parley.http.node.directory;
 
 import dev.parley.coordination.zookeeper.log.StoredLog;
 import dev.parley.store.backup.OfflineTables;
-import dev.parley.store.log.LogEvent.StoredEntry;
 import dev.parley.store.log.LogPage;
-import dev.parley.store.log.LogTail;
-import dev.parley.store.proof.HistoryChain;
-import dev.parley.store.replica.Applier;
-import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.table.Checkpoint;
 import dev.parley.store.table.TableMigration;
@@ -48,7 +43,7 @@ public final class CommittedReplay {
                 return Optional.empty();
             }
             return StoredLog.in(directory.zookeeper(), mark.get().log())
-                    .flatMap(log -> replay(log, mark.get(), directory.tables(), nanos));
+                    .map(log -> replay(log, mark.get(), directory.tables(), nanos));
         } catch (IOException | UncheckedIOException | StoreFailure unreadable) {
             // Opening the tables and the server finds the same problem, and repairs or reports it.
             LOG.atWarn()
@@ -58,42 +53,9 @@ public final class CommittedReplay {
         }
     }
 
-    private static Optional<LogPage> replay(StoredLog log, CommitMark.Committed mark, Path tables, LongSupplier nanos) {
-        // A follower can see a commit before its own disk has the entry. Earlier entries of the same leader are
-        // committed too.
-        long last = Math.min(mark.index(), log.lastIndex());
-        if (log.entry(last)
-                .filter(entry -> entry.stamp() <= mark.stamp()
-                        && StoredEntry.epochOf(entry.stamp()) == StoredEntry.epochOf(mark.stamp()))
-                .isEmpty()) {
-            return Optional.empty();
-        }
+    private static LogPage replay(StoredLog log, CommitMark.Committed mark, Path tables, LongSupplier nanos) {
         try (TableStore store = OfflineTables.open(tables)) {
-            if (!continues(log, store)) {
-                return Optional.empty();
-            }
-            long applied = store.position().applied().value();
-            var applier = new Applier(store, Applier.Machine.real());
-            var tail = new LogTail(mark.log(), applied);
-            for (long index = applied + 1; index <= last; index++) {
-                Optional<StoredEntry> entry = log.entry(index);
-                if (entry.isEmpty() || !(applier.apply(entry.get()) instanceof Applier.Step.Done done)) {
-                    break;
-                }
-                tail.append(applier.describe(entry.get(), done), nanos.getAsLong());
-                store.maintain(nanos.getAsLong());
-            }
-            OfflineTables.flush(store, nanos);
-            return Optional.of(tail.read(applied, Long.MAX_VALUE));
+            return UnappliedEntries.in(log, store).upTo(mark).applyTo(store, nanos);
         }
-    }
-
-    /** Tables without a stamp are the state with which the log began. */
-    private static boolean continues(StoredLog log, StateStore store) {
-        StateStore.Position position = store.position();
-        return log.entry(position.applied().value())
-                .map(entry -> entry.stamp() == position.stamp()
-                        && HistoryChain.read(store.map()).endsWith(entry.content()))
-                .orElse(position.stamp() == StateStore.Position.START.stamp());
     }
 }

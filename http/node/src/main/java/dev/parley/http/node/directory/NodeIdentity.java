@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -160,6 +161,18 @@ public final class NodeIdentity {
 
     public void rememberFormerLogs(List<String> logs) {
         write("former-logs", logs.stream().limit(FORMER_LOGS_MAX).collect(Collectors.joining(" ")));
+    }
+
+    /** The last revision of this log that a recovery found to be committed. */
+    Optional<Long> confirmedRevision(UUID log) {
+        String prefix = log + " ";
+        return read("confirmed-revision")
+                .filter(text -> text.startsWith(prefix))
+                .map(text -> Long.valueOf(text.substring(prefix.length())));
+    }
+
+    void rememberConfirmedRevision(UUID log, long revision) {
+        write("confirmed-revision", log + " " + revision);
     }
 
     /** The URL of the node whose history last made this node stop serving. */

@@ -27,9 +27,9 @@ import java.util.UUID;
  * Makes a stopped node the only member of its cluster, with every write that its disk holds.
  *
  * <p>The tables lag behind the log, so the entries in the node's own ZooKeeper directory are applied first. The newest of them may never
- * have been committed. Applying those is safe: no client was told that they failed. The tables are then bound to a new log, whose id
- * keeps nodes with the old history out, and the revision jumps above all that the lost nodes may have used. After a crash, the node refuses
- * to start until the recovery has been run again, see {@link OfflineTool}.
+ * have been committed, but may also have been acknowledged. They are kept, and the {@link RevisionGap} marks their revisions as
+ * unconfirmed. The tables are then bound to a new log, whose id keeps nodes with the old history out, and the revision jumps above all that
+ * the lost nodes may have used. After a crash, the node refuses to start until the recovery has been run again, see {@link OfflineTool}.
  */
 public final class SurvivorRecovery {
 
@@ -41,6 +41,7 @@ public final class SurvivorRecovery {
     /**
      * @param former the log that is given up
      * @param revision the last revision that was kept of the old history
+     * @param confirmedRevision the last revision that this node has seen committed
      * @param replayedEntries how many entries only ZooKeeper's directory had; empty if it has no copy of the log
      */
     public record Recovered(
@@ -48,6 +49,7 @@ public final class SurvivorRecovery {
             UUID log,
             long appliedIndex,
             long revision,
+            long confirmedRevision,
             RevisionFloor.Jump jump,
             Optional<Integer> replayedEntries) {}
 
@@ -81,22 +83,28 @@ public final class SurvivorRecovery {
         Optional<UnappliedEntries> unapplied = UnappliedEntries.read(directory.zookeeper(), tables);
 
         OfflineTool.RECOVER.begin(directory);
+        long confirmed = applyCommitted(directory, former, unapplied, environment);
         unapplied.ifPresent(entries -> entries.applyTo(tables, environment.nanos()));
         UUID log = environment.ids().get();
-        Recovered recovered = OfflineTables.read(
-                tables,
-                state -> new Recovered(
-                        former,
-                        log,
-                        state.position().applied().value(),
-                        lastKeptRevision(state),
-                        floor.jumpFrom(state),
-                        unapplied.map(found -> found.entries().size())));
+        Recovered recovered = OfflineTables.read(tables, state -> {
+            RevisionFloor.Jump jump = floor.jumpFrom(state);
+            RevisionGap gap = gapOfFirstAttempt(state, new RevisionGap(confirmed, jump.from(), jump.to()));
+            return new Recovered(
+                    former,
+                    log,
+                    state.position().applied().value(),
+                    gap.before(),
+                    gap.confirmed(),
+                    jump,
+                    unapplied.map(found -> found.entries().size()));
+        });
         // Once the tables follow the new log, a second attempt could no longer find out which log they followed.
         directory.identity().rememberFormerLog(former.toString());
         TableMigration.toCluster(tables, before.store(), log, state -> {
             removeMembers(state);
-            RevisionJump.commit(state, recovered.jump().to(), AUTHOR, unchanged -> List.of());
+            var gap = new RevisionGap(
+                    confirmed, recovered.jump().from(), recovered.jump().to());
+            RevisionJump.commit(state, gap, AUTHOR, unchanged -> List.of());
             return recovered.jump().to();
         });
         new UnfoundedLog(log, true).writeTo(directory.identity());
@@ -104,17 +112,35 @@ public final class SurvivorRecovery {
         return recovered;
     }
 
-    /** Looks past the jumps of earlier attempts that no node has started from, because operators tell by this revision what was lost. */
-    private static long lastKeptRevision(StateView state) {
-        long revision = state.position().revision();
+    /** Applies the entries that the node has seen committed, and returns the revision after them. */
+    private static long applyCommitted(
+            NodeDirectory directory, UUID log, Optional<UnappliedEntries> unapplied, NodeEnvironment environment)
+            throws IOException {
+        // After an interrupted attempt, the tables may hold unconfirmed entries too.
+        Optional<Long> known = directory.identity().confirmedRevision(log);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        CommitMark.read(directory)
+                .filter(mark -> mark.log().equals(log))
+                .flatMap(mark -> unapplied.map(entries -> entries.upTo(mark)))
+                .ifPresent(committed -> committed.applyTo(directory.tables(), environment.nanos()));
+        long revision = TableMigration.inspect(directory.tables()).position().revision();
+        directory.identity().rememberConfirmedRevision(log, revision);
+        return revision;
+    }
+
+    /** Looks past the jumps of earlier attempts that no node has started from, because operators tell by the first gap what was lost. */
+    private static RevisionGap gapOfFirstAttempt(StateView state, RevisionGap newest) {
+        RevisionGap gap = newest;
         while (state.position().stamp() == Position.START.stamp()
-                && state.revision(revision)
+                && state.revision(gap.before())
                         .filter(record -> record.node().equals(AUTHOR))
                         .isPresent()) {
-            revision =
-                    RevisionGap.at(state, revision - 1).map(RevisionGap::before).orElse(revision - 1);
+            long previous = gap.before() - 1;
+            gap = RevisionGap.at(state, previous).orElse(new RevisionGap(previous, gap.before()));
         }
-        return revision;
+        return gap;
     }
 
     /** The log is only trimmed when a majority of the members has stored it. This node registers again when it starts. */

@@ -4,6 +4,8 @@ import dev.parley.coordination.zookeeper.log.StoredLog;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.log.LogEvent.StoredEntry;
+import dev.parley.store.log.LogPage;
+import dev.parley.store.log.LogTail;
 import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.replica.Applier;
 import dev.parley.store.storage.StateStore.Position;
@@ -16,7 +18,10 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
-/** The log entries that a stopped node's ZooKeeper directory holds and its tables lack. The newest may never have been committed. */
+/**
+ * The log entries that a stopped node's ZooKeeper directory holds and its tables lack, up to the first gap. The newest entries may never
+ * have been committed.
+ */
 record UnappliedEntries(List<StoredEntry> entries) {
 
     /**
@@ -30,8 +35,7 @@ record UnappliedEntries(List<StoredEntry> entries) {
             if (followed.isEmpty()) {
                 return Optional.empty();
             }
-            return StoredLog.in(zookeeper, followed.get())
-                    .map(log -> new UnappliedEntries(after(store, log, zookeeper)));
+            return StoredLog.in(zookeeper, followed.get()).map(log -> withoutGap(log, store, zookeeper));
         } catch (IOException damaged) {
             throw refusal(
                     zookeeper,
@@ -40,23 +44,16 @@ record UnappliedEntries(List<StoredEntry> entries) {
         }
     }
 
-    private static List<StoredEntry> after(TableStore store, StoredLog log, Path zookeeper) {
-        Position start = store.position();
-        HistoryChain history = HistoryChain.read(store.map());
-        long applied = start.applied().value();
-        // A server that was cut off can hold entries that the ensemble replaced. The tables then have the right ones.
-        if (log.entry(applied)
-                .filter(last -> last.stamp() != start.stamp() || !history.endsWith(last.content()))
-                .isPresent()) {
-            return List.of();
+    private static UnappliedEntries withoutGap(StoredLog log, TableStore store, Path zookeeper) {
+        UnappliedEntries found = in(log, store);
+        long missing = store.position().applied().value() + found.entries.size() + 1;
+        if (missing <= log.lastIndex() && !contradicts(log, store)) {
+            throw refusal(
+                    zookeeper,
+                    "ZooKeeper's log ends at entry " + log.lastIndex() + " but lacks entry " + missing + ", so "
+                            + (log.lastIndex() - missing + 1) + " entries would be lost");
         }
-        return LongStream.rangeClosed(applied + 1, log.lastIndex())
-                .mapToObj(index -> log.entry(index)
-                        .orElseThrow(() -> refusal(
-                                zookeeper,
-                                "ZooKeeper's log ends at entry " + log.lastIndex() + " but lacks entry " + index
-                                        + ", so " + (log.lastIndex() - index + 1) + " entries would be lost")))
-                .toList();
+        return found;
     }
 
     private static StartFailure refusal(Path zookeeper, String reason) {
@@ -64,14 +61,53 @@ record UnappliedEntries(List<StoredEntry> entries) {
                 reason + "; use another node, or move " + zookeeper + " away to continue with the tables alone");
     }
 
-    void applyTo(Path tables, LongSupplier nanos) {
-        try (TableStore store = OfflineTables.open(tables)) {
-            var applier = new Applier(store, Applier.Machine.real());
-            for (StoredEntry entry : entries) {
-                OfflineTables.apply(applier, entry);
+    static UnappliedEntries in(StoredLog log, TableStore store) {
+        if (contradicts(log, store)) {
+            return new UnappliedEntries(List.of());
+        }
+        return new UnappliedEntries(
+                LongStream.rangeClosed(store.position().applied().value() + 1, log.lastIndex())
+                        .mapToObj(log::entry)
+                        .takeWhile(Optional::isPresent)
+                        .map(Optional::orElseThrow)
+                        .toList());
+    }
+
+    /** A server that was cut off can hold entries that the ensemble replaced. The tables then have the right ones. */
+    private static boolean contradicts(StoredLog log, TableStore store) {
+        Position position = store.position();
+        return log.entry(position.applied().value())
+                .filter(last -> last.stamp() != position.stamp()
+                        || !HistoryChain.read(store.map()).endsWith(last.content()))
+                .isPresent();
+    }
+
+    /** Returns the entries that the mark proves to be committed. */
+    UnappliedEntries upTo(CommitMark.Committed mark) {
+        List<StoredEntry> prefix = entries.stream()
+                .takeWhile(entry -> entry.index().value() <= mark.index())
+                .toList();
+        return new UnappliedEntries(prefix.isEmpty() || mark.covers(prefix.getLast()) ? prefix : List.of());
+    }
+
+    /** Applies the entries that the tables still lack, and makes them durable. Returns the newest of them, for continuous backups. */
+    LogPage applyTo(TableStore store, LongSupplier nanos) {
+        long applied = store.position().applied().value();
+        var applier = new Applier(store, Applier.Machine.real());
+        var tail = new LogTail(store.log().orElseThrow(), applied);
+        for (StoredEntry entry : entries) {
+            if (entry.index().value() > applied) {
+                tail.append(applier.describe(entry, OfflineTables.apply(applier, entry)), nanos.getAsLong());
                 store.maintain(nanos.getAsLong());
             }
-            OfflineTables.flush(store, nanos);
+        }
+        OfflineTables.flush(store, nanos);
+        return tail.read(applied, Long.MAX_VALUE);
+    }
+
+    void applyTo(Path tables, LongSupplier nanos) {
+        try (TableStore store = OfflineTables.open(tables)) {
+            applyTo(store, nanos);
         }
     }
 }
