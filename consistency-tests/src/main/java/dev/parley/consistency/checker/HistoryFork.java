@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * One disaster in a history, which decides what later operations must agree with.
  *
- * <p>A disaster may lose the newest revisions, but none that was durable. A recovery states the last revision that it has kept. After a node
- * has started from an old copy, that revision is inferred from the majority's later reads, and the nodes that return with the old history
- * may give any response until the grace period has ended.
+ * <p>A disaster may lose the newest revisions, but none that was durable. A recovery states the last revision that both histories share.
+ * After a node has started from an old copy, that revision is inferred from the majority's later reads, and the nodes that return with the
+ * old history may give any response until the grace period has ended.
  *
  * @param steps the events of faults from this disaster's first step until the next disaster
  */
@@ -63,29 +65,71 @@ record HistoryFork(List<HistoryEvent> steps, HistoryEvent fork) {
                 .toList();
     }
 
-    /** Returns the successful operations whose revision this disaster has lost, and was allowed to lose. */
+    /** Returns the successful operations that this disaster has lost, and was allowed to lose. */
     List<Operation> lost(List<Operation> operations) {
-        long kept = step(DisasterStep.RECOVERED)
-                .map(recovered -> recovered.value().asLong(0))
-                .orElseGet(() -> lastRevisionReadLater(operations));
-        int durable = steps.getFirst().position();
-        return operations.stream()
-                .filter(operation -> operation.ok() && operation.completed() > durable && isOld(operation))
-                .filter(operation -> revision(operation) > kept)
+        Set<Integer> reordered = reordered(operations);
+        return unshared(operations)
+                .filter(operation -> !reordered.contains(operation.id()))
                 .toList();
     }
 
-    private long lastRevisionReadLater(List<Operation> operations) {
+    /** Returns the successful operations of the old history whose revisions may mean something else in the new history. */
+    private Stream<Operation> unshared(List<Operation> operations) {
+        long shared = lastSharedRevision(operations);
+        int durable = steps.getFirst().position();
+        return operations.stream()
+                .filter(operation -> operation.ok() && operation.completed() > durable && isOld(operation))
+                .filter(operation -> revision(operation) > shared);
+    }
+
+    /**
+     * Returns the ids of the adds that both histories hold, though perhaps at different revisions. A leader can store a proposal just
+     * before it is killed. The other nodes then commit that write in another order, but the new history continues the killed leader's log.
+     */
+    private Set<Integer> reordered(List<Operation> operations) {
+        long unconfirmed = revisionOf(DisasterStep.RECOVERED)
+                .map(kept -> Math.max(0, kept - lastSharedRevision(operations)))
+                .orElse(Long.MAX_VALUE);
+        return unshared(operations)
+                .filter(isSurvivingAdd(operations))
+                .limit(unconfirmed)
+                .map(Operation::id)
+                .collect(Collectors.toSet());
+    }
+
+    private long lastSharedRevision(List<Operation> operations) {
+        return revisionOf(DisasterStep.CONFIRMED)
+                .or(() -> revisionOf(DisasterStep.RECOVERED))
+                .orElseGet(() -> inferSharedRevision(operations));
+    }
+
+    private Optional<Long> revisionOf(DisasterStep step) {
+        return step(step)
+                .map(HistoryEvent::value)
+                .filter(value -> !value.isNull())
+                .map(value -> value.asLong(0));
+    }
+
+    /** A surviving add does not vouch for its own revision, but for every operation that had completed when the add began. */
+    private long inferSharedRevision(List<Operation> operations) {
+        int sharedUntil = operations.stream()
+                .filter(isSurvivingAdd(operations))
+                .mapToInt(Operation::invoked)
+                .reduce(steps.getFirst().position(), Math::max);
+        return operations.stream()
+                .filter(operation -> operation.ok() && operation.completed() < sharedUntil)
+                .mapToLong(HistoryFork::revision)
+                .max()
+                .orElse(0);
+    }
+
+    private Predicate<Operation> isSurvivingAdd(List<Operation> operations) {
         Set<Json> readLater = operations.stream()
                 .filter(read -> read.f().equals("read") && read.ok() && !isOld(read) && !isAmbiguous(read))
                 .filter(read -> !isAtReturningNode(read))
                 .flatMap(read -> read.outputItems().stream())
                 .collect(Collectors.toSet());
-        return operations.stream()
-                .filter(add -> add.f().equals("add") && isOld(add) && readLater.contains(add.argument()))
-                .mapToLong(HistoryFork::revision)
-                .max()
-                .orElse(0);
+        return add -> add.f().equals("add") && add.ok() && isOld(add) && readLater.contains(add.argument());
     }
 
     /**
@@ -96,6 +140,7 @@ record HistoryFork(List<HistoryEvent> steps, HistoryEvent fork) {
     List<Operation> after(List<Operation> operations) {
         boolean recovered = step(DisasterStep.RECOVERED).isPresent();
         Set<Integer> lost = lost(operations).stream().map(Operation::id).collect(Collectors.toSet());
+        Set<Integer> reordered = reordered(operations);
         Set<Json> misledWatchers = new HashSet<>();
         List<Operation> remaining = new ArrayList<>();
         for (Operation operation : operations) {
@@ -110,7 +155,8 @@ record HistoryFork(List<HistoryEvent> steps, HistoryEvent fork) {
                 }
             }
             if (!isLost) {
-                remaining.add(isAmbiguous(operation) ? unknown(operation) : operation);
+                remaining.add(
+                        isAmbiguous(operation) || reordered.contains(operation.id()) ? unknown(operation) : operation);
             } else if (recovered) {
                 remaining.add(ending(operation, Outcome.FAILED, operation.completed(), operation.result()));
             }

@@ -35,11 +35,12 @@ final class LostMajority extends Disaster {
         lost.forEach(Machine::kill);
         journal().record(DisasterStep.FORK, Json.array());
 
-        keptRevision = runTool(cluster, survivor, "recover", "--new-log", "--data", ".", "--json").stream()
+        Json result = runTool(cluster, survivor, "recover", "--new-log", "--data", ".", "--json").stream()
                 .findFirst()
-                .orElseThrow(() -> new ClusterException("parley recover printed no result"))
-                .get("revision");
+                .orElseThrow(() -> new ClusterException("parley recover printed no result"));
+        keptRevision = result.get("revision");
         journal().record(DisasterStep.RECOVERED, keptRevision);
+        journal().record(DisasterStep.CONFIRMED, result.get("confirmed_revision"));
         survivor.start();
         awaitOperations(1, operation -> operation.ok() && operation.f().equals("lock"));
         return survivor.name() + " survives";

@@ -11,6 +11,8 @@ public enum DisasterStep {
     FORK,
     /** The value is the last revision that {@code parley recover} has kept. */
     RECOVERED,
+    /** The value is the last revision that the survivor has seen committed. Without this step, that is the last revision that was kept. */
+    CONFIRMED,
     /** The nodes with the old history are running again, and can reach the other nodes. */
     CONTACT,
     /** The value lists the keys that could be extracted from the nodes with the old history after the contact. */
