@@ -1,6 +1,7 @@
 package dev.parley.consistency.fault;
 
 import dev.parley.consistency.client.MachineProbe;
+import dev.parley.consistency.client.Reply;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.Machine;
 import dev.parley.consistency.cluster.Polling;
@@ -70,12 +71,7 @@ public final class OldCopy extends Disaster {
         journal().record(DisasterStep.CONTACT, Json.NULL);
         // Only a node that has exited cannot begin to serve later.
         Polling.await(() -> witnesses.stream().allMatch(OldCopy::isDown), DisasterStep.GRACE_PERIOD);
-        awaitWitnesses(
-                witness -> MachineProbe.isReady(witness)
-                        || !MachineProbe.ask(witness, "GET", "/v1/status")
-                                .member("problem")
-                                .isNull(),
-                "neither became ready nor reported a problem");
+        awaitWitnesses(OldCopy::isReadyOrBroken, "neither became ready nor reported a problem");
         for (Machine witness : witnesses) {
             awaitOperations(
                     REQUESTS_AFTER_GRACE_PERIOD,
@@ -88,6 +84,12 @@ public final class OldCopy extends Disaster {
             Polling.require(
                     () -> isDown(witness) || condition.test(witness), STEP_TIMEOUT, witness.name() + " " + complaint);
         }
+    }
+
+    /** Asks a public route, because a node that has not joined its cluster cannot check the token that its status requires. */
+    private static boolean isReadyOrBroken(Machine machine) {
+        Reply readiness = MachineProbe.ask(machine, "GET", "/readyz");
+        return readiness.success() || readiness.text().contains("The store is broken");
     }
 
     private static boolean isDown(Machine machine) {
