@@ -50,6 +50,7 @@
     <mapdb.version>3.1.0</mapdb.version>
     <metrics.version>4.2.38</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
+    <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <playwright.version>1.64.0</playwright.version>
@@ -95,6 +96,11 @@
         <groupId>com.cronutils</groupId>
         <artifactId>cron-utils</artifactId>
         <version>${cron-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

@@ -32,6 +32,11 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
+    <!-- Verifies the tokens of OpenID Connect issuers. -->
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+    </dependency>
     <!-- Hashes passwords. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -34,7 +34,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 10;
+    public static final int FORMAT_LEVEL = 11;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -56,6 +56,9 @@ public final class EntryCodec {
 
     /** From this level on, an application can have a schema for its merged layers. */
     public static final int LEVEL_OF_APPLICATION_SCHEMAS = 10;
+
+    /** The level that adds issuers, permissions by profile, protections and reviews. */
+    public static final int LEVEL_OF_TEAMS = 11;
 
     public static final int LOWEST_LEVEL = 1;
 
