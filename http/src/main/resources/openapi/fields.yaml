@@ -731,11 +731,44 @@ schemas:
   User:
     name: The name of the user
     has_password: True if the user has a password
+    issuer: The issuer that authenticates the user
+    claims: The claims that a JWT must have to act as this user
+    subject: The claim sub of the person who signs in as this user
     revision: The revision that last changed the user
   RoleList:
     roles: The roles
   UserWish:
     password: The new password; leave it out to keep the current one
+    issuer: The issuer whose JWTs can act as this user; an empty string removes the issuer and the claims
+    claims: The claims that a JWT must have to act as this user
+  IssuerWish:
+    url: The exact value of the claim iss in the issuer's tokens
+    audience: A value that the claim aud must contain, and the client id with which people sign in
+    ca: The certificate authorities, in PEM format, that the issuer's TLS certificate is checked against
+    groups: The roles that the members of each group get when they sign in
+    groups_claim: The claim that lists a person's groups
+    name_claim: The claim that becomes a person's user name
+    scopes: The scopes that a sign-in requests in addition to openid
+    console_url: The cluster's address as browsers reach it
+    keys: A JSON Web Key Set; without it, nodes fetch the keys from the issuer
+    client_secret: The secret of a confidential client; leave it out to keep the current one
+  Issuer:
+    name: The name of the issuer
+    url: The exact value of the claim iss in the issuer's tokens
+    audience: A value that the claim aud must contain, and the client id with which people sign in
+    ca: The certificate authorities, in PEM format, that the issuer's TLS certificate is checked against
+    groups: The roles that the members of each group get when they sign in
+    groups_claim: The claim that lists a person's groups
+    name_claim: The claim that becomes a person's user name
+    scopes: The scopes that a sign-in requests in addition to openid
+    console_url: The cluster's address as browsers reach it
+    has_client_secret: True if a client secret is stored
+    fetches_keys: False if an administrator supplied the keys
+    key_ids: The ids of the trusted keys
+    fetch_error: Why this node's latest attempt to fetch the keys failed
+    revision: The revision that last changed the issuer or its keys
+  IssuerList:
+    issuers: The issuers
   UserList:
     users: The users
   TokenWish:

@@ -343,6 +343,14 @@ access:
     {id: getRole, does: Show a role, ask: /v1/access/roles/app-orders, query: [read], 200: Role}
   GET /v1/access/roles:
     {id: listRoles, does: List the roles, query: [read], 200: RoleList}
+  PUT /v1/access/issuers/<name>:
+    {id: putIssuer, does: Create or replace an issuer, needs: "Only the role `root` may change an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], body: IssuerWish, example: {url: "https://kubernetes.default.svc", audience: parley, keys: {keys: [{kty: EC, crv: P-256, kid: k1, x: "G46AFL8ACXA7SSSsM10iMKz2AYIjKw_U5AhARc9HkIg", "y": "7qMToATjMkplD2tnIdxVucqqgSGvogoltwAZqBot3q4"}]}}, 200: AtRevision, 201: AtRevision}
+  GET /v1/access/issuers/<name>:
+    {id: getIssuer, does: Show an issuer, ask: /v1/access/issuers/k8s, query: [read], 200: Issuer}
+  GET /v1/access/issuers:
+    {id: listIssuers, does: List the issuers, query: [read], 200: IssuerList}
+  DELETE /v1/access/issuers/<name>:
+    {id: deleteIssuer, does: Remove an issuer, needs: "Only the role `root` may remove an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], 204: none}
   PUT /v1/access/users/<name>:
     {id: putUser, does: Create or change a user, ask: /v1/access/users/orders, query: [timeout], body: UserWish, example: {roles: [app-orders]}, 200: AtRevision, 201: AtRevision}
   GET /v1/access/users/<name>:

@@ -288,10 +288,13 @@ schemas:
   Compacted: {compacted_revision: integer}
   AtRevision: {revision: integer}
   Role: {name: text, permissions: [text], revision: integer}
-  User: {name: text, roles: [text], has_password: boolean, revision: integer}
+  User: {name: text, roles: [text], has_password: boolean, (issuer): text, (claims): {"*": text}, (subject): text, revision: integer}
   RoleWish: {permissions: [text]}
   RoleList: {roles: [Role], revision: integer}
-  UserWish: {(roles): [text], (password): text}
+  UserWish: {(roles): [text], (password): text, (issuer): text, (claims): {"*": text}}
+  IssuerWish: {url: text, audience: text, (keys): json, (ca): text, (groups): {"*": [text]}, (groups_claim): text, (name_claim): text, (scopes): [text], (client_secret): text, (console_url): text}
+  Issuer: {name: text, url: text, audience: text, (ca): text, groups: {"*": [text]}, groups_claim: text, (name_claim): text, scopes: [text], has_client_secret: boolean, (console_url): text, fetches_keys: boolean, key_ids: [text], (fetch_error): text, revision: integer}
+  IssuerList: {issuers: [Issuer], revision: integer}
   UserList: {users: [User], revision: integer}
   TokenWish: {(user): text, (ttl): duration}
   NewToken: {id: text, user: text, token: text, expires_at: time or null, revision: integer}

@@ -51,6 +51,7 @@ public final class OutgoingPost implements AutoCloseable {
 
     private final Supplier<AddressRule> rule;
     private final Optional<BodySignature> signature;
+    private final Optional<SSLContext> trust;
 
     // Guarded by this. The first request starts the client, because many nodes never send one.
     private @Nullable HttpClient client;
@@ -58,6 +59,12 @@ public final class OutgoingPost implements AutoCloseable {
 
     /** @param rule as of now, asked for each request */
     public OutgoingPost(Supplier<AddressRule> rule, Optional<BodySignature> signature) {
+        this(rule, signature, Optional.empty());
+    }
+
+    /** @param trust checks the certificates of servers; empty for the JVM's default */
+    public OutgoingPost(Supplier<AddressRule> rule, Optional<BodySignature> signature, Optional<SSLContext> trust) {
+        this.trust = trust;
         this.rule = rule;
         this.signature = signature;
     }
@@ -73,24 +80,36 @@ public final class OutgoingPost implements AutoCloseable {
      *
      * @param url http or https
      * @param sender for whom it is, such as {@code hook}
-     * @param headers beside those that every request has
+     * @param headers beside those that every request has; the body is JSON unless they have a {@code Content-Type}
      * @throws IOException when there is no answer, or the node may not connect there
      * @throws TimeoutException when there is none in time
      */
     public OutgoingAnswer send(URI url, String sender, Map<String, String> headers, byte[] body, Patience patience)
             throws IOException, TimeoutException, InterruptedException {
-        HttpClient http = client();
-        Request request = newRequest(http, URI.create(url.toASCIIString()))
+        Request request = newRequest(client(), URI.create(url.toASCIIString()))
                 .method(HttpMethod.POST)
                 .body(new BytesRequestContent("application/json", body))
                 .headers(fields -> {
-                    fields.put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE).put(HEADER, sender);
                     headers.forEach(fields::put);
                     signature.ifPresent(signing -> fields.put(BodySignature.HEADER, signing.of(body)));
                 });
+        return exchange(request, sender, patience);
+    }
+
+    /** As {@link #send}, but fetches a JSON document. */
+    public OutgoingAnswer get(URI url, String sender, Patience patience)
+            throws IOException, TimeoutException, InterruptedException {
+        Request request = newRequest(client(), URI.create(url.toASCIIString()));
+        return exchange(request.accept("application/json", "application/jwk-set+json"), sender, patience);
+    }
+
+    private OutgoingAnswer exchange(Request request, String sender, Patience patience)
+            throws IOException, TimeoutException, InterruptedException {
+        request.headers(fields ->
+                fields.put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE).put(HEADER, sender));
         var reader = new BoundedAnswerReader(patience.body());
         CompletableFuture<Connection> connection =
-                http.resolveDestination(request).newConnection();
+                client().resolveDestination(request).newConnection();
         CompletableFuture<OutgoingAnswer> answer = connection.thenCompose(opened -> {
             opened.send(request, reader);
             return reader.answer();
@@ -142,7 +161,7 @@ public final class OutgoingPost implements AutoCloseable {
                 // Jetty would log a warning for every cipher suite that the JDK allows and that Jetty considers weak.
             }
         };
-        tls.setSslContext(SSLContext.getDefault());
+        tls.setSslContext(trust.isPresent() ? trust.get() : SSLContext.getDefault());
         tls.setExcludeCipherSuites(); // the JDK's security settings decide
 
         var http = new HttpClient();

@@ -9,6 +9,7 @@ import dev.parley.coordination.process.ProcessWait;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.AccessResource;
+import dev.parley.http.api.access.IssuerResource;
 import dev.parley.http.api.access.TicketResource;
 import dev.parley.http.api.access.TokenResource;
 import dev.parley.http.api.cluster.AuditResource;
@@ -174,6 +175,7 @@ public final class Routes implements Protocol {
                 new AccessResource(access),
                 new TokenResource(config.cluster(), node.environment()),
                 new TicketResource(access),
+                new IssuerResource(access.issuers()),
                 audit,
                 new HookResource(config.hookHosts()),
                 // Before the members: :drain stands behind a member's name.

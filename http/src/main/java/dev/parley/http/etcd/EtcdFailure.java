@@ -159,7 +159,7 @@ public final class EtcdFailure extends RuntimeException {
 
     /** What the parts that serve other APIs, too, find wrong. */
     public static EtcdFailure of(Problem problem) {
-        if (problem.type() == ProblemType.AUDIT_LOG_FULL) {
+        if (problem.type() == ProblemType.AUDIT_LOG_FULL || problem.type() == ProblemType.ISSUER_UNAVAILABLE) {
             return of(Code.UNAVAILABLE, problem.detail()).passes();
         }
         if (problem.type() == ProblemType.NOT_READY) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -101,6 +102,11 @@ public final class JsonObject {
             }
         });
         return this;
+    }
+
+    /** The names of the fields, in the order in which they were sent. */
+    public List<String> names() {
+        return node.propertyStream().map(Map.Entry::getKey).toList();
     }
 
     public boolean has(String field) {

@@ -63,7 +63,10 @@ final class GrpcHandler extends Handler.Abstract {
         }
         request.addIdleTimeoutListener(timeout -> false); // a watch may be silent for long
         Call call = new Call(request, response, callback);
-        if (api.isPrompt(call.rpc) && !access.isAuditWaitedFor() && call.exchange.hasArrived()) {
+        if (api.isPrompt(call.rpc)
+                && !access.isAuditWaitedFor()
+                && !access.mayBlockOn(tokenOf(request))
+                && call.exchange.hasArrived()) {
             call.attempt(call::serve);
         } else {
             call.onOwnThread(call::serve);

@@ -91,8 +91,8 @@ public final class ParleyHttp implements AutoCloseable {
         AtomicBoolean stopping = new AtomicBoolean();
         WatcherRegistry watches = new WatcherRegistry(stopping::get);
         Meters meters = new Meters(node.replica(), node.facts(), node.board(), watches);
-        AccessControl access =
-                AccessControl.follow(node.replica(), node.environment(), config, node.internal(), audit, mark);
+        AccessControl access = AccessControl.follow(
+                node.replica(), node.environment(), config, node.internal(), node.destinations(), audit, mark);
         meters.audit(audit);
         Protocols protocols = Protocols.of(config, node, watches, meters, access);
         HostNames hosts = new HostNames(

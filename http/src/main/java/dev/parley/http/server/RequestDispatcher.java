@@ -130,6 +130,7 @@ final class RequestDispatcher {
         boolean isPrompt(RouteMatch direct) {
             return direct.route().handlers().get(request.method()) instanceof Handling.Prompt
                     && !request.hasHeader("Origin")
+                    && !access.mayBlockOn(request.firstHeader("Authorization"))
                     && !access.isAuditWaitedFor();
         }
 
@@ -310,7 +311,7 @@ final class RequestDispatcher {
 
         void fail(Throwable failure) {
             switch (failure) {
-                case Problem problem -> complete(refused(request, problem));
+                case Problem problem -> complete(refused(request, retryableIfJwtExpired(problem)));
                 case Request.ClientGone gone -> {
                     trail.answered(CLIENT_GONE);
                     sender.abort(gone);
@@ -322,6 +323,18 @@ final class RequestDispatcher {
                                     ProblemType.NOT_READY, "This node's tables are damaged and are being replaced.")));
                 default -> complete(internal(request, failure));
             }
+        }
+
+        /** A workload's file holds a newer JWT by now. After a 403, its client would give up and delete its cached configuration. */
+        private Problem retryableIfJwtExpired(Problem problem) {
+            boolean expired = problem.type() == ProblemType.FORBIDDEN
+                    && !request.changes()
+                    && access.hasJwtExpired(request.caller(), () -> protocols.credentials(request));
+            return expired
+                    ? Problem.of(
+                            ProblemType.TIMED_OUT,
+                            "The JWT expired while the request was waiting. Repeat the request with a new JWT.")
+                    : problem;
         }
 
         private void complete(Answer made) {

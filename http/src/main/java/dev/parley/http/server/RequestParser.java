@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * takes longer for the hundred bytes of a token than Parley takes to check it. Only the text is remembered; each request is judged anew.
  */
 final class RequestParser extends HttpParser {
-    /** Jetty does not count a line that it did not parse towards the size of a head. */
-    private static final int VALUE_CHARS_MAX = 256;
+    /** Jetty does not count a line that it did not parse towards the size of a head. The limit leaves room for a typical JWT. */
+    private static final int VALUE_CHARS_MAX = 2_048;
 
     /** The bit in which a small letter differs from its capital. */
     private static final int SMALL = 0x20;

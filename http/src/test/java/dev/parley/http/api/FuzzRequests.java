@@ -33,6 +33,8 @@ final class FuzzRequests {
             "/v1/members/",
             "/v1/status",
             "/v1/audit",
+            "/v1/access/issuers",
+            "/v1/access/issuers/",
             "/v1/openapi.json",
             "/v1/config-apps",
             "/v1/config-apps/",

@@ -13,6 +13,7 @@ import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.health.Subsystems;
+import dev.parley.coordination.outgoing.AddressRule;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.access.AccessControl;
@@ -60,6 +61,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -133,6 +135,18 @@ public final class TestServer implements AutoCloseable {
         return of(ParleyHttp.listen(LOCAL, services(replica, nanos)));
     }
 
+    /** Serves a replica that the caller closes, with a clock that the test sets, and may call this machine if the rule allows it. */
+    public static TestServer start(Replica replica, AtomicLong epochMillis, Supplier<AddressRule> destinations) {
+        long startMillis = epochMillis.get();
+        var environment = new Environment(
+                () -> (epochMillis.get() - startMillis) * 1_000_000,
+                epochMillis::get,
+                () -> "r",
+                new SplittableRandom(7));
+        return of(ParleyHttp.listen(
+                LOCAL.withHookHosts(List.of("127.0.0.1")), services(replica, environment, destinations)));
+    }
+
     /** Serves a replica that the caller closes, as a node with another key file would. */
     public static TestServer start(Replica replica, SealingKeys keys) {
         return of(ParleyHttp.listen(LOCAL.withSealingKeys(keys), services(replica, System::nanoTime)));
@@ -178,9 +192,15 @@ public final class TestServer implements AutoCloseable {
                         board(),
                         ProcessService.NONE,
                         HealthQueries.UNCONFIGURED,
+                        TestServer::destinations,
                         new Environment(
                                 System::nanoTime, System::currentTimeMillis, () -> "r", new SplittableRandom(7))));
         return new TestServer(Optional.of(node), http, Set.of());
+    }
+
+    /** Allows calls to the servers that tests start on this machine. */
+    public static AddressRule destinations() {
+        return new AddressRule(Set.of(), Set.of(), List.of(), false);
     }
 
     /** The routes of a node that has no state. */
@@ -222,7 +242,13 @@ public final class TestServer implements AutoCloseable {
 
     static AccessControl access(NodeServices node) {
         return AccessControl.follow(
-                node.replica(), node.environment(), LOCAL, node.internal(), AuditLog.NONE, EnforcementMark.inMemory());
+                node.replica(),
+                node.environment(),
+                LOCAL,
+                node.internal(),
+                node.destinations(),
+                AuditLog.NONE,
+                EnforcementMark.inMemory());
     }
 
     private record Recording(CompletableFuture<Answer> answer) implements RequestDispatcher.Sender {
@@ -238,6 +264,11 @@ public final class TestServer implements AutoCloseable {
     }
 
     static NodeServices services(Replica replica, LongSupplier nanos) {
+        return services(
+                replica, new Environment(nanos, () -> 0, () -> "r", new SplittableRandom(7)), TestServer::destinations);
+    }
+
+    private static NodeServices services(Replica replica, Environment environment, Supplier<AddressRule> destinations) {
         return new NodeServices(
                 replica,
                 new Facts(Set.of()),
@@ -247,7 +278,8 @@ public final class TestServer implements AutoCloseable {
                 board(),
                 ProcessService.NONE,
                 HealthQueries.UNCONFIGURED,
-                new Environment(nanos, () -> 0, () -> "r", new SplittableRandom(7)));
+                destinations,
+                environment);
     }
 
     /** The status board of a node whose subsystems are not supervised. */
@@ -345,6 +377,7 @@ public final class TestServer implements AutoCloseable {
                         board,
                         processes,
                         HealthQueries.UNCONFIGURED,
+                        TestServer::destinations,
                         new Environment(
                                 System::nanoTime,
                                 System::currentTimeMillis,

@@ -2,6 +2,7 @@ package dev.parley.store.command;
 
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permissions;
+import dev.parley.store.access.UserBinding;
 import dev.parley.store.access.UserName;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
@@ -10,7 +11,16 @@ import dev.parley.store.data.Limits;
 import java.util.List;
 
 /** Changes who may do what. */
-public sealed interface AccessCommand extends Command.Conditional {
+public sealed interface AccessCommand extends Command.Conditional
+        permits AccessCommand.PutRole,
+                AccessCommand.DeleteRole,
+                AccessCommand.PutUser,
+                AccessCommand.PutBoundUser,
+                AccessCommand.DeleteUser,
+                AccessCommand.PutToken,
+                AccessCommand.DeleteToken,
+                AccessCommand.SetMode,
+                IssuerCommand {
     int SINCE_LEVEL = 4;
 
     @Override
@@ -85,6 +95,27 @@ public sealed interface AccessCommand extends Command.Conditional {
         @Override
         public int sinceLevel() {
             return keepsRoles() ? EntryCodec.LEVEL_OF_USER_IDENTITIES : levelOfUser(name);
+        }
+    }
+
+    /** As {@link PutUser}, and also sets or removes the claims by which JWTs match the user. */
+    @StoredAs(150)
+    record PutBoundUser(String name, List<String> roles, String passwordHash, UserBinding binding)
+            implements AccessCommand {
+        public PutBoundUser {
+            roles = new PutUser(name, roles, passwordHash).roles();
+            if (binding instanceof UserBinding.Person) {
+                throw new IllegalArgumentException("only a sign-in binds a user to a person");
+            }
+        }
+
+        public PutUser user() {
+            return new PutUser(name, roles, passwordHash);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TEAMS;
         }
     }
 

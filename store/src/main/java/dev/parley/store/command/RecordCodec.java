@@ -1,6 +1,8 @@
 package dev.parley.store.command;
 
+import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.Permissions;
+import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.LivenessCommand.Origin;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
@@ -39,6 +41,8 @@ final class RecordCodec {
             Map.entry(Key.class, BinaryReader::key),
             Map.entry(KeyRange.class, PartCodec::readRange),
             Map.entry(Permissions.class, Permissions::read),
+            Map.entry(IssuerSettings.class, IssuerSettings::read),
+            Map.entry(UserBinding.class, UserBinding::read),
             Map.entry(ConfigCommand.Propose.class, in -> ConfigCodec.readCommand(in.u8(), in)),
             Map.entry(RolloutPlan.class, RolloutPlan::read),
             Map.entry(TrialStatus.class, TrialStatus::read),
@@ -113,6 +117,8 @@ final class RecordCodec {
             case Key key -> out.key(key);
             case KeyRange range -> PartCodec.writeRange(out, range);
             case Permissions permissions -> permissions.writeTo(out);
+            case IssuerSettings settings -> settings.writeTo(out);
+            case UserBinding binding -> binding.writeTo(out);
             case ConfigCommand.Propose proposal -> ConfigCodec.write(out, proposal);
             case RolloutPlan plan -> plan.writeTo(out);
             case TrialStatus status -> out.u8(status.ordinal());

@@ -167,6 +167,8 @@ public final class Limits {
     public static final int ROLES_MAX = 1_000;
     public static final int USERS_MAX = 10_000;
     public static final int TOKENS_MAX = 100_000;
+    public static final int ISSUERS_MAX = 64;
+    public static final int ISSUER_KEYS_BYTES_MAX = 32 << 10;
 
     public static final int QUOTAS_MAX = 1_000;
 

@@ -90,14 +90,17 @@ public enum MemoryBudget {
     /** Tickets that were used and have not expired yet. */
     USED_TICKETS(2),
 
+    /** Tokens and JWTs that have been verified. */
+    VERIFIED_TOKENS(4),
+
     /** The names of clients that have read a value of a roll-out from this node. */
     ROLLOUT_READERS(3),
 
     /** The instances of applications that have read from this node and are not waiting in a long poll now. */
     ABSENT_INSTANCES(1),
 
-    /** An allowance, not a limit: the idle node, and small records such as events, lease timers and cached logins. */
-    BASELINE(24);
+    /** An allowance, not a limit: the idle node, and small records such as events, lease timers and cached passwords. */
+    BASELINE(20);
 
     private final long fixedBytes;
 

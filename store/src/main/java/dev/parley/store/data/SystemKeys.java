@@ -119,6 +119,7 @@ public final class SystemKeys {
     public static final Bytes EVENT_RING = Bytes.utf8("events");
     public static final Bytes EVENTS = Bytes.utf8("event/");
     public static final Bytes ACCESS = Bytes.utf8("access");
+    public static final Bytes TOKEN_SWEEP = Bytes.utf8("token-sweep");
     public static final Bytes HOOK_COUNT = Bytes.utf8("hooks");
     public static final Bytes HOOKS_TOLD = Bytes.utf8("hook-told/");
     public static final Bytes GAPS = Bytes.utf8("gap/");

@@ -3,30 +3,24 @@ package dev.parley.store.state;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.Rights;
+import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
-import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.RevisionRecord.Change;
-import dev.parley.store.data.SystemKeys;
-import dev.parley.store.data.Version;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import dev.parley.store.view.Access.Mode;
 import dev.parley.store.view.CommandNeeds;
-import dev.parley.store.view.Ownership;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Decides who may do what, and changes who may. */
 final class AccessHandler {
-    private static final Key MODE = Key.of("mode");
-
     private AccessHandler() {}
 
     /** The refusal of a command that its user has no right to, while rights are enforced. */
@@ -68,6 +62,9 @@ final class AccessHandler {
                     case AccessCommand.PutToken put -> rolesOfToken(run, put.id());
                     case AccessCommand.DeleteToken delete -> rolesOfToken(run, delete.id());
                     case AccessCommand.SetMode set -> List.of();
+                    case AccessCommand.PutBoundUser put -> rolesOfUser(run, put.name());
+                    // An issuer can grant any role and vouch for any of its users.
+                    case IssuerCommand change -> List.of(Access.ROOT);
                 };
         return lacking(run, submission, roles);
     }
@@ -92,7 +89,13 @@ final class AccessHandler {
                         .or(() -> handingOn(run, submission, put.permissions().all()))
                         .orElseGet(
                                 () -> put(run, submission, Family.ROLE, put.name(), Access.encode(put), precondition));
-            case AccessCommand.PutUser put -> putUser(run, submission, completed(run, put), precondition);
+            case AccessCommand.PutUser put ->
+                putUser(run, submission, completed(run, put), bindingOf(run, put.name()), precondition);
+            case AccessCommand.PutBoundUser put ->
+                IssuerHandler.bindingRefusal(run, put)
+                        .orElseGet(() ->
+                                putUser(run, submission, completed(run, put.user()), put.binding(), precondition));
+            case IssuerCommand change -> IssuerHandler.decide(run, submission, change, precondition);
             case AccessCommand.PutToken put ->
                 refusalOf(run, submission, put)
                         .orElseGet(
@@ -122,24 +125,49 @@ final class AccessHandler {
         return users(run).stream()
                 .filter(user -> user.roles().contains(delete.name()))
                 .findFirst()
-                .map(user -> new Outcome.AccessRefused("The user " + user.name() + " has this role."));
+                .map(user -> "The user " + user.name() + " has this role.")
+                .or(() -> Access.issuers(run.unkept(), run.revision()).stream()
+                        .filter(issuer -> issuer.settings().grants(delete.name()))
+                        .findFirst()
+                        .map(issuer -> "The issuer " + issuer.name() + " grants this role to a group."))
+                .map(Outcome.AccessRefused::new);
     }
 
-    private static Optional<Outcome> refusalOf(BatchContext run, Submission submission, AccessCommand.PutUser put) {
-        for (String role : put.roles()) {
+    static Optional<Outcome> unknownRole(BatchContext run, List<String> roles) {
+        for (String role : roles) {
             if (!role.equals(Access.ROOT)
                     && Access.role(run.map(), role, run.revision()).isEmpty()) {
                 return Optional.of(new Outcome.AccessUnknown("role", role));
             }
         }
-        return lacking(run, submission, put.roles())
+        return Optional.empty();
+    }
+
+    static UserBinding bindingOf(BatchContext run, String user) {
+        return Access.user(run.map(), user, run.revision())
+                .map(Access.User::binding)
+                .orElseGet(UserBinding.Local::new);
+    }
+
+    private static Optional<Outcome> refusalOf(BatchContext run, Submission submission, AccessCommand.PutUser put) {
+        return unknownRole(run, put.roles())
+                .or(() -> lacking(run, submission, put.roles()))
                 .or(() -> put.roles().contains(Access.ROOT) ? Optional.empty() : keepsAdministrator(run, put.name()));
     }
 
     private static Outcome putUser(
-            BatchContext run, Submission submission, AccessCommand.PutUser put, Precondition precondition) {
+            BatchContext run,
+            Submission submission,
+            AccessCommand.PutUser put,
+            UserBinding binding,
+            Precondition precondition) {
+        if (binding instanceof UserBinding.Person && !put.passwordHash().isEmpty()) {
+            return new Outcome.AccessRefused("The user " + put.name() + " signs in through " + binding.issuer()
+                    + " and cannot have a password.");
+        }
         return refusalOf(run, submission, put)
-                .orElseGet(() -> put(run, submission, Family.USER, put.name(), Access.encode(put), precondition));
+                .orElseGet(
+                        () -> put(run, submission, Family.USER, put.name(), Access.encode(put, binding), precondition));
     }
 
     /** Fills in the roles and the password that the command leaves as they are. */
@@ -191,52 +219,48 @@ final class AccessHandler {
     /** While rights are enforced somebody must be able to change them. */
     private static Optional<Outcome> keepsAdministrator(BatchContext run, String without) {
         boolean others = run.access().mode() != Mode.ENFORCE
-                || users(run).stream()
-                        .anyMatch(user ->
-                                !user.name().equals(without) && user.roles().contains(Access.ROOT));
+                || users(run).stream().anyMatch(user -> !user.name().equals(without) && isAdministrator(user));
         boolean isOne = !others
                 && Access.user(run.map(), without, run.revision())
-                        .filter(user -> user.roles().contains(Access.ROOT))
+                        .filter(AccessHandler::isAdministrator)
                         .isPresent();
-        return isOne ? Optional.of(new Outcome.AccessRefused("No other user has the role root.")) : Optional.empty();
+        return isOne
+                ? Optional.of(new Outcome.AccessRefused("No other user has the role root." + noteOnPeople(run)))
+                : Optional.empty();
+    }
+
+    /** People do not count, because their issuer can fail or withdraw the role. */
+    private static boolean isAdministrator(Access.User user) {
+        return user.roles().contains(Access.ROOT) && !(user.binding() instanceof UserBinding.Person);
     }
 
     private static List<Access.User> users(BatchContext run) {
-        return Access.all(run.unkept(), Family.USER, run.revision()).stream()
-                .map(Access.User.class::cast)
-                .toList();
+        return Access.users(run.unkept(), run.revision());
     }
 
-    private static Outcome put(
+    static Outcome put(
             BatchContext run,
             Submission submission,
             Family family,
             String name,
             Bytes content,
             Precondition precondition) {
-        Key key = family.keyOf(name);
-        long former = revisionOf(run, key);
-        Optional<Outcome> changed = KeyHandler.preconditionRefusal(Key.of(name), former, precondition);
-        if (changed.isPresent()) {
-            return changed.get();
+        var changes = new AccessChanges(run);
+        long former = changes.revisionOf(family, name);
+        Optional<Outcome> refusal = KeyHandler.preconditionRefusal(Key.of(name), former, precondition)
+                .or(() -> changes.limitRefusal(family, name));
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
-        Bytes count = SystemKeys.accessCount(family.text());
-        long there = SystemKeys.number(run.map(), count, 0);
-        if (former == 0 && there >= family.countMax()) {
-            return new Outcome.LimitReached(family.text() + "s", family.countMax());
-        }
-        if (former == 0) {
-            SystemKeys.putNumber(run.map(), count, there + 1);
-        }
-        run.put(Keyspace.ACCESS, key, "", content);
-        commit(run, submission, run.access().mode(), List.of(new Change(Keyspace.ACCESS, key)));
+        changes.put(family, name, content);
+        changes.commit(submission);
         return new Outcome.AccessStored(run.revision(), former == 0);
     }
 
-    private static Outcome delete(
+    static Outcome delete(
             BatchContext run, Submission submission, Family family, String name, Precondition precondition) {
-        Key key = family.keyOf(name);
-        long former = revisionOf(run, key);
+        var changes = new AccessChanges(run);
+        long former = changes.revisionOf(family, name);
         Optional<Outcome> changed = KeyHandler.preconditionRefusal(Key.of(name), former, precondition);
         if (changed.isPresent()) {
             return changed.get();
@@ -244,35 +268,12 @@ final class AccessHandler {
         if (former == 0) {
             return new Outcome.AccessUnknown(family.text(), name);
         }
-        List<Change> changes = new ArrayList<>();
-        remove(run, family, name, changes);
-        if (family == Family.USER) {
-            for (Access.Entry token : Access.all(run.unkept(), Family.TOKEN, run.revision())) {
-                if (((Access.Token) token).user().equals(name)) {
-                    remove(run, Family.TOKEN, token.name(), changes);
-                }
-            }
+        changes.delete(family, name);
+        if (family == Family.ISSUER) {
+            IssuerHandler.usersOf(run, name).forEach(person -> changes.delete(Family.USER, person.name()));
         }
-        commit(run, submission, run.access().mode(), changes);
-        if (family == Family.USER && Ownership.isByIdentity(run.map())) {
-            Ownership.retire(run.map(), run.unkept(), name::equals);
-        }
+        changes.commit(submission);
         return new Outcome.Acknowledged();
-    }
-
-    private static void remove(BatchContext run, Family family, String name, List<Change> changes) {
-        Key key = family.keyOf(name);
-        Bytes count = SystemKeys.accessCount(family.text());
-        run.map().put(Keyspace.ACCESS, key, new Version.Tombstone(run.nextRevision()));
-        SystemKeys.putNumber(run.map(), count, SystemKeys.number(run.map(), count, 0) - 1);
-        changes.add(new Change(Keyspace.ACCESS, key));
-    }
-
-    private static long revisionOf(BatchContext run, Key key) {
-        return run.map()
-                .liveAt(Keyspace.ACCESS, key, run.revision())
-                .map(Version.Live::modRevision)
-                .orElse(0L);
     }
 
     private static Outcome setMode(BatchContext run, Submission submission, Mode mode) {
@@ -280,20 +281,19 @@ final class AccessHandler {
         if (mode == former) {
             return new Outcome.Acknowledged();
         }
-        if (mode == Mode.ENFORCE
-                && users(run).stream().noneMatch(user -> user.roles().contains(Access.ROOT))) {
-            return new Outcome.AccessRefused("No user has the role root, so nobody could change anything any more.");
+        if (mode == Mode.ENFORCE && users(run).stream().noneMatch(AccessHandler::isAdministrator)) {
+            return new Outcome.AccessRefused(
+                    "No user has the role root, so nobody could change anything any more." + noteOnPeople(run));
         }
-        run.put(Keyspace.ACCESS, MODE, "", Bytes.utf8(mode.name()));
-        commit(run, submission, mode, List.of(new Change(Keyspace.ACCESS, MODE)));
+        var changes = new AccessChanges(run);
+        changes.setMode(mode);
+        changes.commit(submission);
         return new Outcome.Acknowledged();
     }
 
-    private static void commit(BatchContext run, Submission submission, Mode mode, List<Change> changes) {
-        List<Change> all = new ArrayList<>(changes);
-        AccessLedger.append(run, submission).ifPresent(all::add);
-        run.commit(submission.author(), all);
-        Access.putState(run.map(), new Access.State(mode, run.revision()));
-        run.accessChanged();
+    private static String noteOnPeople(BatchContext run) {
+        return users(run).stream().anyMatch(user -> user.roles().contains(Access.ROOT) && !isAdministrator(user))
+                ? " People who sign in through an issuer do not count."
+                : "";
     }
 }

@@ -1,7 +1,10 @@
 package dev.parley.store.state;
 
+import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.Permission;
+import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.AccessCommand;
+import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.LedgerCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
@@ -12,7 +15,9 @@ import dev.parley.store.view.Access.Mode;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Ledgers;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -48,14 +53,14 @@ final class AccessLedger {
         String value = describe(command);
         var entry = new LedgerCommand.AppendEntry(
                 Ledgers.AUDIT,
-                about(command),
+                about(run, command),
                 Bytes.utf8(value.length() > VALUE_CHARS_MAX ? value.substring(0, VALUE_CHARS_MAX) + "…" : value),
                 submission.origin(),
                 Optional.empty());
         return Optional.of(LedgerHandler.appendWithin(run, submission.author(), entry));
     }
 
-    private static Key about(AccessCommand command) {
+    private static Key about(BatchContext run, AccessCommand command) {
         return switch (command) {
             case AccessCommand.PutRole put -> Family.ROLE.keyOf(put.name());
             case AccessCommand.DeleteRole delete -> Family.ROLE.keyOf(delete.name());
@@ -64,6 +69,10 @@ final class AccessLedger {
             case AccessCommand.PutToken put -> Family.TOKEN.keyOf(put.id());
             case AccessCommand.DeleteToken delete -> Family.TOKEN.keyOf(delete.id());
             case AccessCommand.SetMode set -> Key.of("mode");
+            case AccessCommand.PutBoundUser put -> Family.USER.keyOf(put.name());
+            case IssuerCommand.SignIn signIn ->
+                Family.USER.keyOf(IssuerHandler.knownName(run, signIn).orElse(signIn.user()));
+            case IssuerCommand change -> Family.ISSUER.keyOf(change.issuer());
         };
     }
 
@@ -86,6 +95,44 @@ final class AccessLedger {
             case AccessCommand.DeleteRole delete -> "deleted";
             case AccessCommand.DeleteUser delete -> "deleted";
             case AccessCommand.DeleteToken delete -> "deleted";
+            case AccessCommand.PutBoundUser put ->
+                describe(put.user())
+                        + (put.binding() instanceof UserBinding.Workload workload
+                                ? "; issuer: " + workload.issuer() + "; claims: " + workload.claims()
+                                : "; no issuer");
+            case IssuerCommand.PutIssuer put -> describeIssuer(put);
+            case IssuerCommand.DeleteIssuer delete -> "deleted";
+            case IssuerCommand.StoreKeys fetched ->
+                "fetched keys: " + fetched.keys().utf8();
+            case IssuerCommand.SignIn signIn ->
+                "signed in through " + signIn.issuer() + " as " + signIn.subject() + "; roles: "
+                        + String.join(", ", signIn.roles()) + "; token " + signIn.tokenId() + " until "
+                        + Instant.ofEpochMilli(signIn.expiresAtMillis());
         };
+    }
+
+    private static String describeIssuer(IssuerCommand.PutIssuer put) {
+        IssuerSettings settings = put.settings();
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("url", settings.url());
+        fields.put("audience", settings.audience());
+        fields.put(
+                "groups",
+                settings.groups().stream()
+                        .map(mapping -> mapping.group() + "=" + mapping.role())
+                        .collect(Collectors.joining(", ")));
+        fields.put("groups claim", settings.signsInPeople() ? settings.groupsClaim() : "");
+        fields.put("name claim", settings.nameClaim());
+        fields.put("scopes", String.join(", ", settings.scopes()));
+        fields.put("console url", settings.consoleUrl());
+        if (!put.keepsClientSecret()) {
+            fields.put("client secret", settings.clientSecret().isEmpty() ? "none" : "new");
+        }
+        fields.put("keys", put.keys().utf8());
+        fields.put("ca", settings.caPem());
+        return fields.entrySet().stream()
+                .filter(field -> !field.getValue().isEmpty())
+                .map(field -> field.getKey() + ": " + field.getValue())
+                .collect(Collectors.joining("; "));
     }
 }

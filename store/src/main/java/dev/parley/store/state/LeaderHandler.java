@@ -44,6 +44,7 @@ final class LeaderHandler {
         RolloutHandler.tick(run);
         ConfigRevisions.tick(run);
         RememberedAnswers.forgetExpired(run.map());
+        TokenSweep.tick(run, tick.atMillis());
         RevisionAges.mark(run.map(), run.revision());
         return new Outcome.Acknowledged();
     }

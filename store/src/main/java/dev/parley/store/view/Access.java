@@ -1,9 +1,11 @@
 package dev.parley.store.view;
 
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.Permissions;
 import dev.parley.store.access.Rights;
+import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.BinaryReader;
@@ -21,10 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
- * Users, roles and tokens, read from any view. Each is a version in {@link Keyspace#ACCESS}, so that they have a history; its key is
- * {@code user/}, {@code role/} or {@code token/} and the name.
+ * Users, roles, tokens and issuers, read from any view. Each is a version in {@link Keyspace#ACCESS}, so that they have a history; its key is
+ * {@code user/}, {@code role/}, {@code token/} or {@code issuer/} and the name.
  */
 public final class Access {
     /** The role that may do everything. It is always there. */
@@ -63,7 +66,17 @@ public final class Access {
     public record Role(String name, Permissions permissions, long revision) implements Entry {}
 
     /** @param passwordHash by bcrypt; empty for a user without a password */
-    public record User(String name, List<String> roles, String passwordHash, long revision) implements Entry {}
+    public record User(String name, List<String> roles, String passwordHash, UserBinding binding, long revision)
+            implements Entry {}
+
+    /**
+     * A trusted OpenID Connect provider.
+     *
+     * @param fetchesKeys false if an administrator supplied the keys
+     * @param keys a JSON Web Key Set; empty until the first fetch
+     */
+    public record Issuer(String name, IssuerSettings settings, boolean fetchesKeys, Bytes keys, long revision)
+            implements Entry {}
 
     /**
      * One of the secrets of a user.
@@ -81,7 +94,8 @@ public final class Access {
     public enum Family {
         USER("user", Limits.USERS_MAX, Access::user),
         ROLE("role", Limits.ROLES_MAX, Access::role),
-        TOKEN("token", Limits.TOKENS_MAX, Access::token);
+        TOKEN("token", Limits.TOKENS_MAX, Access::token),
+        ISSUER("issuer", Limits.ISSUERS_MAX, Access::issuer);
 
         private final String text;
         private final int countMax;
@@ -136,6 +150,32 @@ public final class Access {
         return find(view, Family.TOKEN, id, revision).map(Token.class::cast);
     }
 
+    public static Optional<Issuer> issuer(MapView view, String name, long revision) {
+        return find(view, Family.ISSUER, name, revision).map(Issuer.class::cast);
+    }
+
+    public static List<Issuer> issuers(MapView view, long revision) {
+        return all(view, Family.ISSUER, revision).stream()
+                .map(Issuer.class::cast)
+                .toList();
+    }
+
+    public static List<User> users(MapView view, long revision) {
+        return all(view, Family.USER, revision).stream().map(User.class::cast).toList();
+    }
+
+    /** The ids of up to {@code countMax} tokens that meet a condition. */
+    public static List<String> tokenIds(MapView view, long revision, Predicate<Token> condition, int countMax) {
+        List<String> ids = new ArrayList<>();
+        visit(view, Family.TOKEN, revision, token -> {
+            if (condition.test((Token) token)) {
+                ids.add(token.name());
+            }
+            return ids.size() < countMax;
+        });
+        return ids;
+    }
+
     public static Optional<Entry> find(MapView view, Family family, String name, long revision) {
         if (Bytes.utf8(family.text + "/" + name).size() > Key.SIZE_BYTES_MAX) {
             return Optional.empty(); // clients may ask for any name
@@ -146,14 +186,18 @@ public final class Access {
     /** All entries of a family, in the order of their names. */
     public static List<Entry> all(MapView view, Family family, long revision) {
         List<Entry> all = new ArrayList<>();
+        visit(view, family, revision, all::add);
+        return all;
+    }
+
+    private static void visit(MapView view, Family family, long revision, Predicate<Entry> continues) {
         String prefix = family.text() + "/";
         view.scan(
                 Keyspace.ACCESS,
                 KeyRange.prefix(Bytes.utf8(prefix)),
                 revision,
                 false,
-                (key, live) -> all.add(family.decode.apply(key.toString().substring(prefix.length()), live)));
-        return all;
+                (key, live) -> continues.test(family.decode.apply(key.toString().substring(prefix.length()), live)));
     }
 
     /** What a user may do, whatever the mode; nothing when there is no such user. */
@@ -228,17 +272,38 @@ public final class Access {
         return new Role(name, Permissions.read(new BinaryReader(live.value())), live.modRevision());
     }
 
-    public static Bytes encode(AccessCommand.PutUser put) {
+    public static Bytes encode(AccessCommand.PutUser put, UserBinding binding) {
         BinaryWriter out =
                 new BinaryWriter(256).text(put.passwordHash()).i32(put.roles().size());
         put.roles().forEach(out::text);
+        if (!(binding instanceof UserBinding.Local)) { // local users are stored as they were before level 11
+            binding.writeTo(out);
+        }
         return out.toBytes();
     }
 
     private static Entry user(String name, Version.Live live) {
         BinaryReader in = new BinaryReader(live.value());
         String hash = in.text();
-        return new User(name, List.copyOf(in.list(Limits.LABELS_MAX, in::text)), hash, live.modRevision());
+        List<String> roles = List.copyOf(in.list(Limits.LABELS_MAX, in::text));
+        UserBinding binding = in.isAtEnd() ? new UserBinding.Local() : UserBinding.read(in);
+        return new User(name, roles, hash, binding, live.modRevision());
+    }
+
+    public static Bytes encode(IssuerSettings settings, boolean fetchesKeys, Bytes keys) {
+        BinaryWriter out = new BinaryWriter(1 << 10);
+        settings.writeTo(out);
+        return out.flag(fetchesKeys).longBytes(keys).toBytes();
+    }
+
+    private static Entry issuer(String name, Version.Live live) {
+        BinaryReader in = new BinaryReader(live.value());
+        return new Issuer(
+                name,
+                IssuerSettings.read(in),
+                in.flag(),
+                in.longBytes(Limits.ISSUER_KEYS_BYTES_MAX),
+                live.modRevision());
     }
 
     public static Bytes encode(AccessCommand.PutToken put) {

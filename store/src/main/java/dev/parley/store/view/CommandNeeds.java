@@ -12,6 +12,7 @@ import dev.parley.store.command.EtcdFirstRevision;
 import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LedgerCommand;
 import dev.parley.store.command.LockCommand;
@@ -303,6 +304,8 @@ public record CommandNeeds(MapView view, long revision, String user) {
                     case AccessCommand.PutRole put -> put.name();
                     case AccessCommand.DeleteRole delete -> delete.name();
                     case AccessCommand.PutUser put -> put.name();
+                    case AccessCommand.PutBoundUser put -> put.name();
+                    case IssuerCommand change -> change.issuer();
                     case AccessCommand.DeleteUser delete -> delete.name();
                     case AccessCommand.PutToken put -> put.user();
                     case AccessCommand.DeleteToken delete ->

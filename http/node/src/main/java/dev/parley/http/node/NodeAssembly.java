@@ -166,9 +166,9 @@ final class NodeAssembly {
                 alarm,
                 environment.nanos(),
                 startNanos);
-        var outgoing = runtime.own(new OutgoingPost(
-                new Surroundings(config, runtime.replica(), () -> servers(voters))::rule,
-                config.hooks().key().map(BodySignature::new)));
+        var surroundings = new Surroundings(config, runtime.replica(), () -> servers(voters));
+        var outgoing = runtime.own(
+                new OutgoingPost(surroundings::rule, config.hooks().key().map(BodySignature::new)));
         AuditWriter audit = runtime.own(AuditWriter.open(
                 directory.audit(),
                 id,
@@ -203,6 +203,7 @@ final class NodeAssembly {
                 board,
                 processes,
                 config.prometheus().map(this::startHealthQueries).orElse(HealthQueries.UNCONFIGURED),
+                surroundings::rule,
                 clocks());
 
         // Both take their time, and neither needs the other to begin.

@@ -29,6 +29,7 @@ import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.api.resource.HttpConfig;
 import dev.parley.http.server.ParleyHttp;
+import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Bytes;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -109,6 +110,7 @@ class PeerLinksTest {
                             board(),
                             dev.parley.http.api.process.ProcessService.NONE,
                             HealthQueries.UNCONFIGURED,
+                            TestServer::destinations,
                             new dev.parley.http.api.resource.Environment(
                                     System::nanoTime,
                                     System::currentTimeMillis,

@@ -1,5 +1,6 @@
 package dev.parley.http.api.access;
 
+import dev.parley.coordination.outgoing.AddressRule;
 import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.resource.Caller;
@@ -16,6 +17,8 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.Ticket;
+import dev.parley.http.oidc.InvalidJwt;
+import dev.parley.http.oidc.ProviderClient;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import dev.parley.store.command.Submission;
@@ -44,9 +47,11 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     private final ObservedRefusals observed = new ObservedRefusals();
     private final UserShares shares = new UserShares(this::enforces);
     private final Tickets tickets;
+    private final Issuers issuers;
 
     private AccessControl(
             AgreedRights rights,
+            Issuers issuers,
             Authenticator authenticator,
             Tickets tickets,
             InternalAnswers secrets,
@@ -56,6 +61,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         this.auditsAlways = audit.isAlwaysOn();
         this.epochMillis = epochMillis;
         this.rights = rights;
+        this.issuers = issuers;
 
         this.authenticator = authenticator;
         this.tickets = tickets;
@@ -72,17 +78,24 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             Environment environment,
             HttpConfig config,
             InternalAnswers secrets,
+            Supplier<AddressRule> destinations,
             AuditLog audit,
             EnforcementMark mark) {
         AgreedRights rights = new AgreedRights(replica, environment.nanos(), mark);
+        var provider = new ProviderClient(destinations, config.hookHosts(), environment.nanos());
+        var issuers = new Issuers(rights, replica, provider, environment, config.node());
         AccessControl control = new AccessControl(
                 rights,
-                new Authenticator(rights, environment, config.cluster(), secrets),
+                issuers,
+                new Authenticator(rights, issuers, environment, config.cluster(), secrets),
                 new Tickets(environment.secrets(), environment.epochMillis(), secrets),
                 secrets,
                 audit,
                 environment.epochMillis());
-        rights.follow(control::endForbidden);
+        rights.follow(() -> {
+            control.endForbidden();
+            issuers.refreshDueKeys();
+        });
         return control;
     }
 
@@ -92,6 +105,22 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             rights.refresh();
             answered.accept(answer);
         };
+    }
+
+    public Issuers issuers() {
+        return issuers;
+    }
+
+    /** Whether a request with these credentials must be authenticated on a thread of its own. */
+    public boolean mayBlockOn(Optional<String> authorization) {
+        return authorization.isPresent() && authenticator.isUnverifiedJwt(authorization.get());
+    }
+
+    /** Whether the caller was authenticated by a JWT that has since expired. */
+    public boolean hasJwtExpired(Caller caller, Supplier<Optional<String>> authorization) {
+        return caller.endsAtMillis() != 0
+                && caller.endsAtMillis() <= epochMillis.getAsLong()
+                && authorization.get().filter(authenticator::isUnverifiedJwt).isPresent();
     }
 
     public AuditLog auditLog() {
@@ -155,7 +184,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     public Caller identify(Request request, Optional<String> authorization, Openness openness, Trail trail) {
         Object basis = rights.basis();
         if (rights.are(Mode.OFF)) {
-            return anybody(request.address(), basis, trail, proofOf(request, authorization, false));
+            return anybody(request.address(), basis, trail, proofOf(request, authorization, Reported.NOTHING));
         }
         boolean isPreflight = request.method().equals("OPTIONS");
         boolean isOpen = isPreflight || openness != Openness.USERS;
@@ -164,7 +193,8 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             requireCurrent(); // first, because a token that this node does not know yet is not a wrong one
         }
         // Whoever asks whether the node lives must hear that, whatever else they show.
-        Optional<Proof> proof = proofOf(request, authorization, openness != Openness.PUBLIC);
+        Reported reported = openness == Openness.PUBLIC ? Reported.NOTHING : isOpen ? Reported.TEMPORARY : Reported.ALL;
+        Optional<Proof> proof = proofOf(request, authorization, reported);
         boolean shown = proof.isPresent() || authorization.isPresent();
         if (shown && proof.isEmpty()) {
             trail.by(authenticator.claimed(authorization.orElseThrow()));
@@ -175,12 +205,16 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
                     : request.certificate().isPresent()
                             ? "The client certificate has expired, or its common name is not a user."
                             : "The request needs a token in the header Authorization: Bearer <token>.";
-            throw Problem.of(ProblemType.UNAUTHENTICATED, "Authorization", detail)
-                    .withHeader("WWW-Authenticate", "Bearer");
+            throw unauthenticated(detail);
         }
         return isOpen && shown && proof.isEmpty()
                 ? Caller.mistaken(request.address(), this, trail)
                 : caller(proof, request.address(), basis, trail);
+    }
+
+    private static Problem unauthenticated(String detail) {
+        return Problem.of(ProblemType.UNAUTHENTICATED, "Authorization", detail)
+                .withHeader("WWW-Authenticate", "Bearer");
     }
 
     private static String whyInvalid(String authorization) {
@@ -213,12 +247,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
                             trail,
                             authorization.isEmpty()
                                     ? certificate.flatMap(authenticator::ofCertificate)
-                                    : check(authorization.get(), address, false));
+                                    : check(authorization.get(), address, Reported.NOTHING));
         }
         requireCurrent();
         Optional<Proof> proof = authorization.isEmpty()
                 ? certificate.flatMap(authenticator::ofCertificate)
-                : check(authorization.get(), address, true);
+                : check(authorization.get(), address, Reported.TEMPORARY);
         return authorization.isPresent() && proof.isEmpty()
                 ? Caller.mistaken(address, this, trail)
                 : caller(proof, address, basis, trail);
@@ -248,13 +282,13 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         }
     }
 
-    private Optional<Proof> proofOf(Request request, Optional<String> authorization, boolean isHeldBack) {
+    private Optional<Proof> proofOf(Request request, Optional<String> authorization, Reported reported) {
         if (isOperator(request)) {
             return Optional.of(Proof.OPERATOR);
         }
         return authorization.isEmpty()
                 ? request.certificate().flatMap(authenticator::ofCertificate)
-                : proofOf(authorization.get(), request.address(), isHeldBack);
+                : proofOf(authorization.get(), request.address(), reported);
     }
 
     private boolean isOperator(Request request) {
@@ -262,27 +296,40 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return secret.isPresent() && secrets.admits(secret);
     }
 
-    private Optional<Proof> proofOf(String authorization, String address, boolean isHeldBack) {
+    private Optional<Proof> proofOf(String authorization, String address, Reported reported) {
         return authorization.startsWith(Ticket.SCHEME)
                 ? tickets.redeem(authorization.substring(Ticket.SCHEME.length()))
                         .flatMap(authenticator::again)
-                : check(authorization, address, isHeldBack);
+                : check(authorization, address, reported);
     }
 
     /** What a page puts into the address of a stream, see {@link Tickets}. While no rights count, it stands for nobody. */
     String ticketFor(Request request) {
-        return tickets.make(proofOf(request, request.firstHeader("Authorization"), false)
+        return tickets.make(proofOf(request, request.firstHeader("Authorization"), Reported.NOTHING)
                 .map(Proof::credential)
                 .orElse(""));
     }
 
-    /** @param isHeldBack whether those who failed too often are told so, and not only taken for nobody */
-    private Optional<Proof> check(String authorization, String address, boolean isHeldBack) {
+    /** Which failures of authentication end the request with their own problem. After any other, the caller is treated as unknown. */
+    private enum Reported {
+        NOTHING,
+        /** Too many failed attempts, or an issuer that is unavailable. */
+        TEMPORARY,
+        /** Also the reason why a JWT is invalid. */
+        ALL
+    }
+
+    private Optional<Proof> check(String authorization, String address, Reported reported) {
         try {
             return authenticator.check(authorization, address);
-        } catch (Problem failedTooOften) {
-            if (isHeldBack && enforces()) {
-                throw failedTooOften;
+        } catch (InvalidJwt invalid) {
+            if (reported == Reported.ALL && enforces()) {
+                throw unauthenticated(invalid.getMessage());
+            }
+            return Optional.empty();
+        } catch (Problem temporary) {
+            if (reported != Reported.NOTHING && enforces()) {
+                throw temporary;
             }
             return Optional.empty();
         }
@@ -354,5 +401,6 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     @Override
     public void close() {
         rights.close();
+        issuers.close();
     }
 }

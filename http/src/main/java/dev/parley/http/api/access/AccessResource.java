@@ -47,11 +47,11 @@ public final class AccessResource implements Resource {
     private static final RouteRights MODE_RIGHTS = RouteRights.of((request, none) ->
             request.changes() ? List.of(Need.of(Verb.MANAGE, AccessKind.ACCESS, "mode")) : List.of());
 
-    private static final RouteRights LIST_RIGHTS = RouteRights.of(
+    static final RouteRights LIST_RIGHTS = RouteRights.of(
             (request, none) -> List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, KeyRange.ALL)));
     private static final RouteRights USER_RIGHTS = RouteRights.of((request, name) ->
             List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, UserFields.nameInPath(name))));
-    private static final RouteRights ROLE_RIGHTS = RouteRights.of((request, name) ->
+    static final RouteRights NAME_RIGHTS = RouteRights.of((request, name) ->
             List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, ResourceNames.ofPath(name))));
 
     private final AccessControl access;
@@ -81,7 +81,7 @@ public final class AccessResource implements Resource {
                         .delete(ctx -> delete(
                                 ApiRequest.of(ctx),
                                 new AccessCommand.DeleteUser(UserFields.nameInPath(ctx.pathParam("name"))))),
-                Route.conditional("/v1/access/roles/<name>", ROLE_RIGHTS, AuditClass.ACCESS)
+                Route.conditional("/v1/access/roles/<name>", NAME_RIGHTS, AuditClass.ACCESS)
                         .get(ctx -> get(ctx, Family.ROLE))
                         .put(this::putRole)
                         .delete(ctx -> delete(
@@ -89,24 +89,22 @@ public final class AccessResource implements Resource {
                                 new AccessCommand.DeleteRole(ResourceNames.ofPath(ctx.pathParam("name"))))));
     }
 
-    private Answer delete(ApiRequest request, AccessCommand command) {
+    static Answer delete(ApiRequest request, AccessCommand command) {
         Duration timeout = request.onlyTimeout();
         return WriteHeaders.of(request)
                 .write(request.replica(), Conditions.of(request).before(command), request, Bytes.EMPTY, timeout);
     }
 
-    private Answer write(ApiRequest request, Function<JsonObject, AccessCommand> read) {
+    static Answer write(ApiRequest request, Function<JsonObject, AccessCommand> read) {
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         AccessCommand command = JsonObject.read(request, content, read);
-        Bytes fingerprinted = command instanceof AccessCommand.PutUser user
-                ? companions
-                        .idempotencyKey()
-                        .flatMap(key -> withoutPassword(request, content, user, key))
-                        .orElse(content)
-                : content;
+        Bytes fingerprinted = companions
+                .idempotencyKey()
+                .flatMap(key -> withoutPassword(request, content, command, key))
+                .orElse(content);
         return companions.write(request.replica(), conditions.before(command), request, fingerprinted, timeout);
     }
 
@@ -115,10 +113,16 @@ public final class AccessResource implements Resource {
      * log and in backups, where it would let a reader test guesses without the cost of bcrypt.
      */
     private static Optional<Bytes> withoutPassword(
-            ApiRequest request, Bytes content, AccessCommand.PutUser user, String idempotencyKey) {
+            ApiRequest request, Bytes content, AccessCommand command, String idempotencyKey) {
+        String otherFields =
+                switch (command) {
+                    case AccessCommand.PutUser user -> user.roles().toString();
+                    case AccessCommand.PutBoundUser user -> user.roles() + "\n" + user.binding();
+                    default -> "";
+                };
         return JsonObject.read(request, content, body -> body.text("password"))
                 .map(password -> Passwords.repeatableHash(password, request.path() + "\n" + idempotencyKey))
-                .map(hash -> Bytes.utf8(user.roles() + "\n" + hash));
+                .map(hash -> Bytes.utf8(otherFields + "\n" + hash));
     }
 
     // -- the mode ---------------------------------------------------------------------------------------------------
@@ -248,10 +252,12 @@ public final class AccessResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         String name = UserFields.nameInPath(ctx.pathParam("name"));
         return write(request, body -> {
-            body.only(List.of("roles", "password"));
+            body.only(List.of("roles", "password", "issuer", "claims"));
             List<String> roles = UserFields.roles(body);
             String hash = body.text("password").map(access::hash).orElse(AccessCommand.PutUser.SAME_PASSWORD);
-            return new AccessCommand.PutUser(name, roles, hash);
+            return UserFields.binding(body)
+                    .<AccessCommand>map(binding -> new AccessCommand.PutBoundUser(name, roles, hash, binding))
+                    .orElseGet(() -> new AccessCommand.PutUser(name, roles, hash));
         });
     }
 

@@ -1,8 +1,8 @@
 package dev.parley.http.api.access;
 
-import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Rights;
+import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.KeyRange;
@@ -13,15 +13,18 @@ import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Mode;
 import dev.parley.store.view.Locks;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The rights that the cluster agreed on, as this node has applied them. What was looked up is remembered until one changes. Any thread. */
 final class AgreedRights implements AutoCloseable {
@@ -38,9 +41,17 @@ final class AgreedRights implements AutoCloseable {
             Access.State state,
             Map<String, Rights> rights,
             Map<String, String> passwordHashes,
-            Map<String, Proof> proofs) {
-        static Known of(Access.State state) {
-            return new Known(state, new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+            ProofCache proofs,
+            List<TrustedIssuer> issuers,
+            AtomicReference<@Nullable Map<String, UserBinding.Workload>> workloads) {
+        static Known of(Access.State state, List<TrustedIssuer> issuers) {
+            return new Known(
+                    state,
+                    new ConcurrentHashMap<>(),
+                    new ConcurrentHashMap<>(),
+                    new ProofCache(),
+                    issuers,
+                    new AtomicReference<>());
         }
     }
 
@@ -96,7 +107,7 @@ final class AgreedRights implements AutoCloseable {
         try (StateView view = newest.get()) {
             Access.State state = Access.state(view);
             if (known.filter(before -> before.state().equals(state)).isEmpty()) {
-                known = Optional.of(Known.of(state));
+                known = Optional.of(Known.of(state, issuersIn(view)));
             }
             if (follows) {
                 currentNanos = nanos.getAsLong();
@@ -110,6 +121,17 @@ final class AgreedRights implements AutoCloseable {
             }
             return Optional.of(view.position().revision());
         }
+    }
+
+    /** Parses the keys of only those issuers that have changed. */
+    private List<TrustedIssuer> issuersIn(StateView view) {
+        List<TrustedIssuer> former = known.map(Known::issuers).orElse(List.of());
+        return Access.issuers(view, view.position().revision()).stream()
+                .map(entry -> former.stream()
+                        .filter(issuer -> issuer.entry().equals(entry))
+                        .findFirst()
+                        .orElseGet(() -> new TrustedIssuer(entry)))
+                .toList();
     }
 
     /** Another node says that rights are enforced. That counts until this one has followed the cluster, and knows it itself. */
@@ -194,9 +216,33 @@ final class AgreedRights implements AutoCloseable {
     }
 
     /** What tokens were found to prove since the rights last changed, by the text that was shown. Take it before looking a token up. */
-    Map<String, Proof> proofs() {
+    ProofCache proofs() {
         Optional<Known> now = known();
-        return now.isPresent() ? now.get().proofs() : new HashMap<>();
+        return now.isPresent() ? now.get().proofs() : new ProofCache();
+    }
+
+    List<TrustedIssuer> issuers() {
+        Optional<Known> now = known();
+        return now.isPresent() ? now.get().issuers() : List.of();
+    }
+
+    /** The users that are matched by claims, in the order of their names. */
+    Map<String, UserBinding.Workload> workloads() {
+        return known().map(now -> now.workloads()
+                        .updateAndGet(loaded -> loaded != null
+                                ? loaded
+                                : look(AgreedRights::workloadsIn).orElse(null)))
+                .orElse(Map.of());
+    }
+
+    private static Optional<Map<String, UserBinding.Workload>> workloadsIn(StateView view, long revision) {
+        Map<String, UserBinding.Workload> workloads = new LinkedHashMap<>();
+        for (Access.User user : Access.users(view, revision)) {
+            if (user.binding() instanceof UserBinding.Workload workload) {
+                workloads.put(user.name(), workload);
+            }
+        }
+        return Optional.of(workloads);
     }
 
     boolean isUser(String name) {

@@ -3,12 +3,13 @@ package dev.parley.http.api.access;
 import dev.parley.http.api.cluster.InternalAnswers;
 import dev.parley.http.api.resource.Environment;
 import dev.parley.http.message.ClientCertificate;
+import dev.parley.http.oidc.InvalidJwt;
+import dev.parley.http.oidc.Jwt;
 import dev.parley.store.command.Submission;
 import dev.parley.store.view.Access;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -28,9 +29,6 @@ final class Authenticator {
         static final Proof OPERATOR = new Proof(Submission.OPERATOR, () -> true, 0, "operator");
     }
 
-    private static final int REMEMBERED_MAX = 10_000;
-    private static final int REMEMBERED_CHARS_MAX = 512;
-
     private static final String TOKEN = "token ";
     private static final String PASSWORD = "password ";
     private static final String PROCESS = "process ";
@@ -42,9 +40,12 @@ final class Authenticator {
     private final InternalAnswers secrets;
     private final Passwords passwords;
     private final FailedLogins failures;
+    private final JwtAuthenticator jwts;
 
-    Authenticator(AgreedRights rights, Environment environment, String cluster, InternalAnswers secrets) {
+    Authenticator(
+            AgreedRights rights, Issuers issuers, Environment environment, String cluster, InternalAnswers secrets) {
         this.rights = rights;
+        this.jwts = new JwtAuthenticator(rights, issuers, environment.epochMillis());
         this.epochMillis = environment.epochMillis();
         this.cluster = cluster;
         this.secrets = secrets;
@@ -58,15 +59,47 @@ final class Authenticator {
      * @param authorization a token, perhaps after the word {@code Bearer}, which clients of etcd leave out; or {@code Basic} and a password,
      *     which may be a token with any user name
      * @param address of the client
-     * @throws Problem when it is wrong, as too much was that came from this address
+     * @throws Problem when it is wrong, as too much was that came from this address, or when the key of a JWT cannot be looked up
+     * @throws InvalidJwt if it is a JWT that is refused
      */
-    Optional<Proof> check(String authorization, String address) {
+    Optional<Proof> check(String authorization, String address) throws InvalidJwt {
+        Optional<Proof> verified = cached(authorization);
+        if (verified.isPresent()) {
+            return verified;
+        }
+        Optional<String> jwt = jwtIn(authorization);
+        if (jwt.isPresent()) {
+            try {
+                return Optional.of(jwts.authenticate(authorization, jwt.get()));
+            } catch (InvalidJwt refused) {
+                failures.check(address, Optional::empty);
+                throw refused;
+            }
+        }
         if (isBasic(authorization)) {
             String encoded = authorization.substring(6).strip();
             return nameAndPassword(encoded).flatMap(both -> ofToken(both[1])).or(() -> ofPassword(encoded, address));
         }
         Optional<Proof> proof = ofToken(authorization);
         return proof.isPresent() ? proof : failures.check(address, Optional::empty);
+    }
+
+    /** Whether {@link #check} would verify a signature, and might wait for an issuer. */
+    boolean isUnverifiedJwt(String authorization) {
+        return cached(authorization).isEmpty() && jwtIn(authorization).isPresent();
+    }
+
+    private Optional<String> jwtIn(String authorization) {
+        if (rights.issuers().isEmpty()) {
+            return Optional.empty();
+        }
+        // A short password may have the shape of a JWT, but no signed JWT is as short as a password.
+        Optional<String> token = isBasic(authorization)
+                ? nameAndPassword(authorization.substring(6).strip())
+                        .map(both -> both[1])
+                        .filter(password -> password.length() > Passwords.BYTES_MAX)
+                : Optional.of(tokenIn(authorization));
+        return token.filter(Jwt::hasShape);
     }
 
     static boolean isBasic(String authorization) {
@@ -76,6 +109,7 @@ final class Authenticator {
     /** See {@link AccessControl#isForeignLogin}. */
     boolean isForeignLogin(String authorization) {
         return isBasic(authorization)
+                && jwtIn(authorization).isEmpty()
                 && nameAndPassword(authorization.substring(6).strip())
                         .filter(both -> !rights.passwordHash(both[0]).isEmpty()
                                 || ofToken(both[1]).isPresent())
@@ -98,19 +132,21 @@ final class Authenticator {
 
     /** What such a token proves changes only with the rights, or when its time is over, so it is hashed once. */
     private Optional<Proof> ofUsersToken(String authorization) {
-        Map<String, Proof> remembered = rights.proofs();
-        Proof proof = remembered.get(authorization);
-        if (proof == null) {
-            proof = ofLogin(authorization).or(() -> ofStored(authorization)).orElse(null);
-            if (proof != null && authorization.length() <= REMEMBERED_CHARS_MAX) {
-                if (remembered.size() >= REMEMBERED_MAX) {
-                    remembered.clear();
-                }
-                remembered.put(authorization, proof);
-            }
+        ProofCache cache = rights.proofs();
+        Optional<Proof> proof = cache.get(authorization);
+        if (proof.isEmpty()) {
+            proof = ofLogin(authorization).or(() -> ofStored(authorization));
+            proof.ifPresent(found -> cache.put(authorization, found));
         }
-        boolean counts = proof != null && (proof.endsAtMillis() == 0 || proof.endsAtMillis() > epochMillis.getAsLong());
-        return Optional.ofNullable(counts ? proof : null);
+        return proof.filter(this::isUnexpired);
+    }
+
+    private Optional<Proof> cached(String authorization) {
+        return rights.proofs().get(authorization).filter(this::isUnexpired);
+    }
+
+    private boolean isUnexpired(Proof proof) {
+        return proof.endsAtMillis() == 0 || proof.endsAtMillis() > epochMillis.getAsLong();
     }
 
     private Optional<Proof> ofLogin(String authorization) {
@@ -161,6 +197,9 @@ final class Authenticator {
             return Optional.of(whilePasswordIsSame(named.substring(named.indexOf(' ') + 1), 0))
                     .filter(proof -> secrets.hasSigned(
                             "password." + rights.passwordHash(proof.user()), named.substring(0, named.indexOf(' '))));
+        }
+        if (credential.startsWith(JwtAuthenticator.CREDENTIAL)) {
+            return jwts.ofCredential(credential);
         }
         if (credential.startsWith(CERTIFICATE)) {
             String[] parts = named.split(" ", 2);

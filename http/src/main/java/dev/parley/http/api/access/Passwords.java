@@ -19,7 +19,7 @@ final class Passwords {
     private static final int SALT_BYTES = 16;
 
     /** What bcrypt looks at. */
-    private static final int BYTES_MAX = 72;
+    static final int BYTES_MAX = 72;
 
     /** To compare with it takes as long as with the hash of a user, so an answer does not tell who exists. It is never right. */
     private static final String NOBODYS = "$2y$10$xQcR48UfFDD8JmOmIq.xl.cy0HgQn6xIJhHpBM3h0cSP0pc8sG8sq";

@@ -1,0 +1,238 @@
+package dev.parley.http.oidc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.parley.coordination.hook.HookTarget;
+import dev.parley.coordination.outgoing.AddressRule;
+import dev.parley.coordination.outgoing.OutgoingAnswer;
+import dev.parley.coordination.outgoing.OutgoingPost;
+import dev.parley.store.access.IssuerSettings;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.text.ParseException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Sends requests to identity providers, under the same destination rules as hooks. Methods block. Thread-safe. */
+public final class ProviderClient implements AutoCloseable {
+    static final int BODY_BYTES_MAX = 256 << 10;
+
+    private static final OutgoingPost.Patience LIMITS =
+            new OutgoingPost.Patience(BODY_BYTES_MAX + 1, Duration.ofSeconds(5));
+    private static final Duration DISCOVERY_TTL = Duration.ofMinutes(5);
+    private static final Duration FAILURE_TTL = Duration.ofSeconds(5);
+    private static final int DISCOVERY_BYTES_MAX = 64 << 10;
+    private static final String SENDER = "issuer";
+
+    /** @param json empty if the body is not a JSON object */
+    public record Reply(int status, Map<String, Object> json) {}
+
+    private interface Call {
+        OutgoingAnswer send(OutgoingPost client) throws IOException, TimeoutException, InterruptedException;
+    }
+
+    private final Supplier<AddressRule> rule;
+    private final List<String> allowedHosts;
+    private final LongSupplier nanos;
+    private final Map<String, OutgoingPost> clientsByCa = new ConcurrentHashMap<>();
+    private final Map<IssuerSettings, CachedDiscovery> discoveries = new ConcurrentHashMap<>();
+    private boolean closed; // guarded by this
+
+    /** @param allowedHosts the setting {@code hooks.hosts} */
+    public ProviderClient(Supplier<AddressRule> rule, List<String> allowedHosts, LongSupplier nanos) {
+        this.rule = rule;
+        this.allowedHosts = allowedHosts;
+        this.nanos = nanos;
+    }
+
+    /** Failures are cached too, so callers cannot make this node flood the provider. */
+    public Discovery discover(IssuerSettings issuer) throws ProviderFailure {
+        return discoveries
+                .computeIfAbsent(issuer, unseen -> new CachedDiscovery())
+                .get(issuer);
+    }
+
+    private final class CachedDiscovery {
+        private final ReentrantLock lock = new ReentrantLock();
+        private long expiresNanos = nanos.getAsLong();
+        private Optional<Discovery> document = Optional.empty();
+        private String failure = "";
+
+        Discovery get(IssuerSettings issuer) throws ProviderFailure {
+            lock.lock();
+            try {
+                if (nanos.getAsLong() - expiresNanos >= 0) {
+                    reload(issuer);
+                }
+                return document.orElseThrow(() -> new ProviderFailure(failure));
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void reload(IssuerSettings issuer) {
+            try {
+                document = Optional.of(fetchDiscovery(issuer));
+            } catch (ProviderFailure failed) {
+                document = Optional.empty();
+                failure = failed.getMessage();
+            }
+            expiresNanos = nanos.getAsLong() + (document.isPresent() ? DISCOVERY_TTL : FAILURE_TTL).toNanos();
+        }
+    }
+
+    private Discovery fetchDiscovery(IssuerSettings issuer) throws ProviderFailure {
+        URI url = URI.create(issuer.url().replaceFirst("/$", "") + "/.well-known/openid-configuration");
+        byte[] body = get(issuer, url);
+        Map<String, Object> fields = body.length <= DISCOVERY_BYTES_MAX ? objectOrEmpty(body) : Map.of();
+        if (!(fields.get("issuer") instanceof String named)
+                || HookTarget.of(named).isEmpty()) {
+            throw new ProviderFailure(url + " did not return a discovery document.");
+        }
+        if (!named.equals(issuer.url())) {
+            throw new ProviderFailure("The provider calls itself " + named + ", not " + issuer.url() + ".");
+        }
+        return new Discovery(fields);
+    }
+
+    /** Bypasses the cache of discovery documents. The caller limits the rate. */
+    public KeySet fetchKeys(IssuerSettings issuer) throws ProviderFailure {
+        return KeySet.parse(get(issuer, fetchDiscovery(issuer).endpoint("jwks_uri")));
+    }
+
+    public Reply postForm(IssuerSettings issuer, URI url, Map<String, String> form, Map<String, String> headers)
+            throws ProviderFailure {
+        byte[] body = form.entrySet().stream()
+                .map(field ->
+                        URLEncoder.encode(field.getKey(), UTF_8) + "=" + URLEncoder.encode(field.getValue(), UTF_8))
+                .collect(Collectors.joining("&"))
+                .getBytes(UTF_8);
+        Map<String, String> allHeaders = new TreeMap<>(headers);
+        allHeaders.put("Content-Type", "application/x-www-form-urlencoded");
+        allHeaders.put("Accept", "application/json");
+        OutgoingAnswer answer = send(issuer, url, client -> client.send(url, SENDER, allHeaders, body, LIMITS));
+        return new Reply(answer.status(), objectOrEmpty(answer.body()));
+    }
+
+    private static Map<String, Object> objectOrEmpty(byte[] body) {
+        try {
+            return ProviderJson.parse(body);
+        } catch (ParseException malformed) {
+            return Map.of();
+        }
+    }
+
+    private byte[] get(IssuerSettings issuer, URI url) throws ProviderFailure {
+        OutgoingAnswer answer = send(issuer, url, client -> client.get(url, SENDER, LIMITS));
+        if (answer.status() != 200) {
+            throw new ProviderFailure(url + " responded with HTTP " + answer.status() + ".");
+        }
+        return answer.body();
+    }
+
+    /** Applies the rules that need no DNS lookup. The host's addresses are checked for each connection. */
+    public void checkDestination(String url) throws ProviderFailure {
+        HookTarget target = HookTarget.of(url)
+                .filter(valid -> Discovery.isSecure(url))
+                .orElseThrow(() -> new ProviderFailure(url + " is not an https URL."));
+        if (!target.isAmong(allowedHosts)) {
+            throw new ProviderFailure("The setting hooks.hosts does not allow " + target + ".");
+        }
+        if (AddressRule.isNeverCalled(target.host())) {
+            throw new ProviderFailure("Nodes never call " + target.host() + ", a link-local or metadata address.");
+        }
+    }
+
+    private OutgoingAnswer send(IssuerSettings issuer, URI url, Call call) throws ProviderFailure {
+        checkDestination(url.toString());
+        try {
+            OutgoingAnswer answer = call.send(client(issuer.caPem()));
+            if (answer.body().length > BODY_BYTES_MAX) {
+                throw new ProviderFailure(url + " responded with more than " + BODY_BYTES_MAX + " bytes.");
+            }
+            return answer;
+        } catch (TimeoutException silent) {
+            throw new ProviderFailure(
+                    url + " did not respond within " + LIMITS.within().toSeconds() + " s.");
+        } catch (IOException | IllegalArgumentException failure) {
+            throw new ProviderFailure("The request to " + url + " failed: "
+                    + Objects.requireNonNullElse(failure.getMessage(), "the connection was closed") + ".");
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new ProviderFailure("The request to " + url + " was interrupted.");
+        }
+    }
+
+    private synchronized OutgoingPost client(String caPem) throws ProviderFailure {
+        if (closed) {
+            throw new ProviderFailure("The node is stopping.");
+        }
+        OutgoingPost client = clientsByCa.get(caPem);
+        if (client == null) {
+            client = new OutgoingPost(
+                    rule, Optional.empty(), caPem.isEmpty() ? Optional.empty() : Optional.of(trusting(caPem)));
+            clientsByCa.put(caPem, client);
+        }
+        return client;
+    }
+
+    /** A TLS context that trusts only these certificate authorities. */
+    public static SSLContext trusting(String caPem) throws ProviderFailure {
+        try {
+            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+            authorities.load(null, null);
+            var pem = new ByteArrayInputStream(caPem.getBytes(UTF_8));
+            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+                authorities.setCertificateEntry("ca" + authorities.size(), authority);
+            }
+            if (authorities.size() == 0 || caPem.contains("PRIVATE KEY")) {
+                throw new CertificateException();
+            }
+            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(authorities);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IOException malformed) {
+            throw new ProviderFailure("The issuer's CA must consist of certificates in PEM format, without a key.");
+        }
+    }
+
+    /** Releases what was kept for issuers that have since been changed or deleted. */
+    public void retain(List<IssuerSettings> issuers) {
+        discoveries.keySet().retainAll(issuers);
+        clientsByCa.forEach((caPem, client) -> {
+            if (issuers.stream().noneMatch(issuer -> issuer.caPem().equals(caPem))
+                    && clientsByCa.remove(caPem, client)) {
+                client.close();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        retain(List.of());
+    }
+}
