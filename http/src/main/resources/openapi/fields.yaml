@@ -723,6 +723,9 @@ schemas:
     last_revision: The last revision that the restore wrote
   Compacted:
     compacted_revision: The history below this revision has been deleted
+  RoleStored:
+    revision: The revision of the change
+    warnings: Explanations of permissions that probably do not grant what was intended
   AtRevision:
     revision: In a response, the revision of the change; in a compaction request, the oldest revision to keep
   Role:

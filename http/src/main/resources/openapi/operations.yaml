@@ -112,7 +112,7 @@ configuration:
   GET /v1/config/<path>:
     {id: getConfig, does: Read an entry, ask: /v1/config/db/pool, query: [read, revision, client], headers: [Prefer, Parley-Client], answer headers: [Parley-Create-Revision, Parley-Version, Preference-Applied], 200: json}
   GET /v1/config:
-    {id: listConfig, does: Read all entries with a prefix, ask: "/v1/config?prefix=db/", query: [prefix, as, relative, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: listConfig, does: Read all entries with a prefix, ask: "/v1/config?prefix=db/", query: [prefix, as, relative, readable, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Filtered, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
@@ -134,9 +134,9 @@ configuration:
   POST /v1/config-rollbacks:
     {id: rollBackConfig, does: Revert entries to an earlier revision, needs: "The change needs `write config` on the path or prefix.", query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
   GET /v1/config-history:
-    {id: getConfigHistory, does: List the changes of the configuration, ask: "/v1/config-history?prefix=db/", query: [path, prefix, limit, before, read], 200: ConfigHistory}
+    {id: getConfigHistory, does: List the changes of the configuration, ask: "/v1/config-history?prefix=db/", query: [path, prefix, limit, before, readable, read], answer headers: [Parley-Filtered], 200: ConfigHistory}
   GET /v1/config-diff:
-    {id: compareConfig, does: Compare two revisions, ask: "/v1/config-diff?prefix=db/&from=0", query: [prefix, from, to, read], 200: ConfigDifferences}
+    {id: compareConfig, does: Compare two revisions, ask: "/v1/config-diff?prefix=db/&from=0", query: [prefix, from, to, readable, read], answer headers: [Parley-Filtered], 200: ConfigDifferences}
   GET /v1/config-watch:
     {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, client, read], headers: [Parley-Client], 200: ConfigChanges}
   PUT /v1/config-schemas/<prefix>:
@@ -338,7 +338,7 @@ maintenance:
 
 access:
   PUT /v1/access/roles/<name>:
-    {id: putRole, does: Create or change a role, ask: /v1/access/roles/app-orders, query: [timeout], body: RoleWish, example: {permissions: [read key orders/*]}, 200: AtRevision, 201: AtRevision}
+    {id: putRole, does: Create or change a role, ask: /v1/access/roles/app-orders, query: [timeout], body: RoleWish, example: {permissions: [read key orders/*]}, 200: RoleStored, 201: RoleStored}
   GET /v1/access/roles/<name>:
     {id: getRole, does: Show a role, ask: /v1/access/roles/app-orders, query: [read], 200: Role}
   GET /v1/access/roles:

@@ -64,6 +64,7 @@ parameters:
   profiles: [text, "Up to 8 profiles, separated by commas; later ones win (default: default)"]
   quorum: [text, "How many members must accept the change: majority (default), all or a number"]
   refused: [boolean, "Return only requests that were answered with 401 or 403"]
+  readable: [boolean, "Omit the paths that the user may not read, instead of refusing the request"]
   relative: [boolean, "Leave out the prefix, and spell out lists and objects in properties and env"]
   reverse: [boolean, "List in descending order"]
   revision: [integer, "Read the state as of this revision"]
@@ -109,6 +110,7 @@ answer headers:
   Parley-Revision: [integer, The revision that the answer reflects]
   Parley-Root: [text, The root hash of the ledger's Merkle tree]
   Parley-Version: [integer, The number of puts since the object was created]
+  (Parley-Filtered): [boolean, "With readable, true if the user may not read the whole range"]
   (Parley-Rollouts): [text, "With Parley-Session, the ids of the roll-outs whose values the response contains, or none"]
   (Preference-Applied): [text, How long the request could wait]
   (Retry-After): [integer, How many seconds to wait before a retry]
@@ -287,6 +289,7 @@ schemas:
   Restored: {restored: integer, deleted: integer, first_revision: integer, last_revision: integer, (split): integer}
   Compacted: {compacted_revision: integer}
   AtRevision: {revision: integer}
+  RoleStored: {revision: integer, (warnings): [text]}
   Role: {name: text, permissions: [text], revision: integer}
   User: {name: text, roles: [text], has_password: boolean, (issuer): text, (claims): {"*": text}, (subject): text, revision: integer}
   RoleWish: {permissions: [text]}

@@ -49,7 +49,8 @@ async function edit(role) {
     // A stored permission can end with a space that belongs to a key's name, so only new lines are trimmed.
     const permissions = text.value.split('\n').map((line) => (role.permissions.includes(line) ? line : line.trim())).filter(Boolean);
     try {
-      await writeVersion('PUT', at('/v1/access/roles', chosenName()), { what: `The role ${chosenName()}`, revision: role.revision, body: { permissions } });
+      const { warnings = [] } = await writeVersion('PUT', at('/v1/access/roles', chosenName()), { what: `The role ${chosenName()}`, revision: role.revision, body: { permissions } });
+      warnings.forEach((warning) => toast(warning, 'bad'));
     } catch (problem) {
       const [, index] = /^\/permissions\/(\d+)$/.exec(problem.more?.field) ?? [];
       if (index) problem.message = `“${permissions[index]}” is not a valid permission. ${problem.message}`;
@@ -61,7 +62,8 @@ async function edit(role) {
     action: role.name ? 'Save' : 'Create',
     body: [!role.name && field('Name', name), field('Permissions', text,
       'Write one permission per line: a verb (read, write or manage), a kind, and a name, a prefix or *. No verb implies another. '
-      + 'The kinds are key, config, secret, lock, process, ledger, channel, group, chat, hook, access and cluster, which takes no name.')],
+      + 'The kinds are key, config, secret, lock, process, ledger, channel, group, chat, hook, access and cluster, which takes no name. '
+      + 'To limit config or secret to one environment, add its profile: write config@staging *')],
     act: save,
   });
   if (done) toast(`Saved the role ${chosenName()}`);

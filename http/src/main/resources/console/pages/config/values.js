@@ -1,24 +1,26 @@
 // All values as a list that is searched, and the one that is chosen.
-import { follow } from '../../lib/api.js';
-import { calmly, fill, h } from '../../lib/dom.js';
+import { fetchRaw, follow } from '../../lib/api.js';
+import { calmly, fill, h, repeat } from '../../lib/dom.js';
 import { icon } from '../../lib/icons.js';
-import { toJson } from '../../lib/json.js';
+import { parseJson, toJson } from '../../lib/json.js';
 import { longList } from '../../lib/list.js';
 import { ask, badge, button, copyable, empty, failure, field, loading, tell } from '../../lib/parts.js';
 import { entryView } from './entry.js';
 import { basket, publish } from './publish.js';
 import { withoutSecrets } from './sealed.js';
-import { asFolder, readPrefixes } from './stored.js';
+import { asFolder } from './stored.js';
 import { textView } from './text.js';
 import { watchRollouts } from './underway.js';
 
 const ROW_HEIGHT = 28;
+const POLL_MILLIS = 5000;
 
 export function values({ place, actions, params, signal, go }) {
   const side = h('div.browser', loading('the configuration'));
   const detail = h('div.detail');
   const search = h('input', { type: 'search', placeholder: 'Search paths and values', 'aria-label': 'Search paths and values', value: params.get('find') ?? '', oninput: calmly(150, () => go({ find: search.value }, { replace: true })) });
-  const columns = h('div.columns.keys', h('section.panel.browse', { 'aria-label': 'Configuration' }, h('div.tools', search), side), h('section.panel.shown', { 'aria-label': 'Details' }, detail));
+  const partial = h('div');
+  const columns = h('div.columns.keys', h('section.panel.browse', { 'aria-label': 'Configuration' }, h('div.tools', search), partial, side), h('section.panel.shown', { 'aria-label': 'Details' }, detail));
   fill(place, columns);
   let all = [];
   let rows = [];
@@ -32,15 +34,16 @@ export function values({ place, actions, params, signal, go }) {
 
   async function load() {
     try {
-      const { entries } = await readPrefixes([params.get('prefix') ?? ''], signal);
-      all = [...entries].map(([path, value]) => [path, withoutSecrets(toJson(value))]);
+      const answer = await fetchRaw('/v1/config', { params: { prefix: params.get('prefix') ?? '', readable: true }, signal });
+      fill(partial, answer.headers.has('Parley-Filtered') && h('p.state', 'Only the values that you may read are listed.'));
+      all = [...parseJson(await answer.text())].map(([path, value]) => [path, withoutSecrets(toJson(value))]);
       filter();
     } catch (problem) {
       if (!signal.aborted) fill(side, failure(problem, load), prefixForm());
     }
   }
 
-  /** Who may read only a part can open that, and so can who has too much for one answer. */
+  /** A configuration that is too large for one response can be opened in parts. */
   function prefixForm() {
     const prefix = h('input', { placeholder: 'shop/' });
     return h('form.actions', { onsubmit(event) { event.preventDefault(); go({ prefix: prefix.value }); load(); } }, field('Open paths that begin with', prefix), h('button.button', 'Open'));
@@ -103,6 +106,8 @@ export function values({ place, actions, params, signal, go }) {
   load();
   update(params);
   watchRollouts(signal, (active) => { rollouts = active; list.refresh(); });
-  follow('/v1/config-watch', { prefix: params.get('prefix') ?? '' }, { signal, told: calmly(200, load) }).catch(() => { /* the list is as it was loaded */ });
+  // A watch needs permission for its whole range, so the list of a user with fewer permissions is polled.
+  follow('/v1/config-watch', { prefix: params.get('prefix') ?? '' }, { signal, told: calmly(200, load) })
+    .catch(() => repeat(POLL_MILLIS, signal, () => partial.hasChildNodes() && load()));
   return update;
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.appconfig;
 
 import dev.parley.http.message.ResourceNames;
+import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -13,7 +14,7 @@ public final class LayerNames {
     public static final String SHARED = ApplicationSchemas.SHARED;
 
     /** The profile that is always active. */
-    public static final String BASE = "_base";
+    public static final String BASE = ProfilePaths.BASE;
 
     /** The profile that is active when a request names none, as in Spring. */
     public static final String DEFAULT = "default";
@@ -31,7 +32,7 @@ public final class LayerNames {
     }
 
     public static boolean isProfile(String name) {
-        return name.equals(BASE) || ResourceNames.isName(name);
+        return ProfilePaths.isProfile(name);
     }
 
     public static String prefix(String application, String profile) {

@@ -23,6 +23,11 @@ public enum AccessKind {
     /** Sealed values of the configuration, named by their layer. They can only be read; sealing needs {@code write config}. */
     SECRET;
 
+    /** Whether the names are paths of the configuration, so that a permission can be limited to a profile. */
+    boolean hasProfiles() {
+        return this == CONFIG || this == SECRET;
+    }
+
     /** As people write it. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);

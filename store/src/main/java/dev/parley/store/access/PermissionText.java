@@ -18,11 +18,12 @@ import java.util.function.Function;
  *   read key *                 all names
  *   read key [a,b)             from a to before b, as etcd has it; without b to the last name
  *   read cluster               the cluster has no names
+ *   read config@prod *         all names that belong to the profile prod
  *   read key:encoded shop%2A   the one name shop*: after ":encoded", %XX is a byte of a name and never a sign of this notation
  * </pre>
  *
- * The text of a permission always parses to the same permission. The mark for encoded names is on the kind because any text in the place of
- * the names already has a meaning.
+ * The text of a permission always parses to the same permission. The profile and the mark for encoded names are on the kind because any
+ * text in the place of the names already has a meaning.
  */
 public final class PermissionText {
     private static final String ENCODED = ":encoded";
@@ -39,9 +40,13 @@ public final class PermissionText {
         }
         boolean isEncoded = words[1].endsWith(ENCODED);
         Optional<Verb> verb = Verb.of(words[0]);
-        Optional<AccessKind> kind =
-                AccessKind.of(isEncoded ? words[1].substring(0, words[1].length() - ENCODED.length()) : words[1]);
-        if (verb.isEmpty() || kind.isEmpty()) {
+        String[] kindAndProfile = words[1].substring(0, words[1].length() - (isEncoded ? ENCODED.length() : 0))
+                .split("@", 2);
+        Optional<AccessKind> kind = AccessKind.of(kindAndProfile[0]);
+        Optional<String> profile = kindAndProfile.length == 2 ? Optional.of(kindAndProfile[1]) : Optional.empty();
+        if (verb.isEmpty()
+                || kind.isEmpty()
+                || profile.isPresent() && !Permission.allowsProfile(kind.get(), profile.get())) {
             return Optional.empty();
         }
         if (kind.get() == AccessKind.SECRET && verb.get() != Verb.READ) {
@@ -52,7 +57,26 @@ public final class PermissionText {
                     ? Optional.of(new Permission(verb.get(), AccessKind.CLUSTER, KeyRange.ALL))
                     : Optional.empty();
         }
-        return range(words[2], isEncoded).map(range -> new Permission(verb.get(), kind.get(), range));
+        return range(words[2], isEncoded).map(range -> new Permission(verb.get(), kind.get(), range, profile));
+    }
+
+    /** Warns of a star that looks like a wildcard but is part of a name. Such permissions stay valid, because names may contain stars. */
+    public static Optional<String> warning(Permission permission) {
+        String start = permission.range().start().utf8();
+        boolean isOneName = permission.range().onlyKey().isPresent();
+        int star = start.indexOf('*');
+        // A single name can only end with a star if its author has encoded the star on purpose.
+        if (star < 0 || isOneName && star == start.length() - 1) {
+            return Optional.empty();
+        }
+        String warning = "'" + permission
+                + "' only covers names that contain a literal *, because a star is a wildcard only at the end.";
+        String[] parts = start.split("/", -1);
+        if (parts.length > 1 && parts[0].equals("*") && Permission.allowsProfile(permission.kind(), parts[1])) {
+            var intended = new Permission(permission.verb(), permission.kind(), KeyRange.ALL, Optional.of(parts[1]));
+            warning += " For the profile " + parts[1] + " of every application, use '" + intended + "'.";
+        }
+        return Optional.of(warning);
     }
 
     private static Optional<KeyRange> range(String names, boolean isEncoded) {
@@ -96,7 +120,8 @@ public final class PermissionText {
     }
 
     static String of(Permission permission) {
-        String what = permission.verb().text() + " " + permission.kind().text();
+        String what = permission.verb().text() + " " + permission.kind().text()
+                + permission.profile().map(profile -> "@" + profile).orElse("");
         KeyRange range = permission.range();
         if (permission.kind() == AccessKind.CLUSTER && range.equals(KeyRange.ALL)) {
             return what;

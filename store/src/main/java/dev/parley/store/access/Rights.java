@@ -43,11 +43,24 @@ public final class Rights {
         };
     }
 
+    /** As {@link #missing(Need)}, for everything that a permission grants. */
+    public Optional<Permission> missing(Permission wanted) {
+        Need need = Need.of(wanted.verb(), wanted.kind(), wanted.range());
+        if (unlimited || wanted.profile().isEmpty()) {
+            return missing(need);
+        }
+        // Within the wanted profile, a permission for that profile covers its whole range.
+        Rights withinProfile = of(permissions.stream()
+                .map(own -> own.profile().equals(wanted.profile()) ? own.withProfile(Optional.empty()) : own)
+                .toList());
+        return withinProfile.missing(need).map(part -> part.withProfile(wanted.profile()));
+    }
+
     /** Nearly every request is, and is asked about several times. */
     private boolean isCoveredByOne(Need.Of need) {
         for (int i = 0; i < permissions.size(); i++) {
             Permission own = permissions.get(i);
-            if (isOf(own, need) && own.range().contains(need.range())) {
+            if (isOf(own, need) && own.range().contains(need.range()) && own.profileIncludes(need.range())) {
                 return true;
             }
         }
@@ -55,8 +68,7 @@ public final class Rights {
     }
 
     public boolean covers(Permission permission) {
-        return missing(new Need.Of(permission.verb(), permission.kind(), permission.range()))
-                .isEmpty();
+        return missing(permission).isEmpty();
     }
 
     private static boolean isOf(Permission own, Need need) {
@@ -70,7 +82,7 @@ public final class Rights {
             Optional<Bytes> reached = Optional.of(rest.start());
             Optional<Bytes> nextStart = rest.end();
             for (Permission own : permissions) {
-                if (isOf(own, need)) {
+                if (isOf(own, need) && own.profileIncludes(wanted)) {
                     KeyRange range = own.range();
                     if (range.start().compareTo(rest.start()) > 0) {
                         nextStart = Optional.of(nextStart

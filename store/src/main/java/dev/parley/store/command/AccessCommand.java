@@ -47,6 +47,9 @@ public sealed interface AccessCommand extends Command.Conditional
 
         @Override
         public int sinceLevel() {
+            if (permissions.all().stream().anyMatch(granted -> granted.profile().isPresent())) {
+                return EntryCodec.LEVEL_OF_TEAMS;
+            }
             boolean grantsSecrets = permissions.all().stream().anyMatch(granted -> granted.kind() == AccessKind.SECRET);
             return grantsSecrets ? EntryCodec.LEVEL_OF_APP_CONFIG : SINCE_LEVEL;
         }

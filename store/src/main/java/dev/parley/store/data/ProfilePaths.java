@@ -61,7 +61,8 @@ public final class ProfilePaths {
         return KeyRange.prefix(Bytes.utf8(application + "/" + profile + "/"));
     }
 
+    /** This is a prefix because a release's condition {@code unchanged} can only name prefixes. No profile can begin like it. */
     private static KeyRange schema(String application) {
-        return KeyRange.single(Key.of(application + "/" + SCHEMA));
+        return KeyRange.prefix(Bytes.utf8(application + "/" + SCHEMA));
     }
 }

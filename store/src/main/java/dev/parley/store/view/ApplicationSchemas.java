@@ -5,6 +5,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class ApplicationSchemas {
     public static final Outcome.Superseded CHECK_OUTDATED =
             new Outcome.Superseded("the layers of an application changed while they were checked against its schema");
 
-    private static final String SUFFIX = "/_schema";
+    private static final String SUFFIX = "/" + ProfilePaths.SCHEMA;
     private static final Pattern IN_APPLICATION =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,127})/(?:_schema\\z|[^/]+/)");
 

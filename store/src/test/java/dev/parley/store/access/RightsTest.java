@@ -120,4 +120,36 @@ final class RightsTest {
     void whatIsNoPermissionIsRefused(String text) {
         assertTrue(PermissionText.parse(text).isEmpty());
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            write config@test *      | write config shop/test/a          | true
+            write config@test *      | write config application/test/*   | true
+            write config@test *      | write config shop/prod/test/a     | false
+            write config@test *      | write config shop/test2/a         | false
+            write config@test *      | write config shop/test            | false
+            write config@test *      | write config shop/test*           | false
+            write config@test *      | write config /test/a              | false
+            write config@test *      | write config shop/_base/a         | false
+            write config@test *      | write config shop/_schema         | false
+            write config@test *      | write config [a/test/,b/test/z)   | false
+            write config@test *      | write config *                    | false
+            write config@test *      | write config@test shop/*          | true
+            write config@test *      | write config@prod *               | false
+            write config@test shop/* | write config bank/test/a          | false
+            write config@test shop/* | write config@test *               | false
+            write config@_base *     | write config shop/_base/a         | true
+            write config *           | write config@prod *               | true
+            write config */test/*    | write config shop/test/a          | false
+            manage config@test *     | manage config shop/*              | false
+            read config@prod *       | read config shop/_base/*          | true
+            read config@prod *       | read config shop/_schema*         | true
+            read config@prod *       | read config shop/*                | false
+            read config@prod *       | read secret shop/prod/*           | false
+            read secret@test *       | read secret shop/test/*           | true
+            read secret@test *       | read secret shop/prod/*           | false
+            """)
+    void aProfileLimitsAPermission(String held, String wanted, boolean isCovered) {
+        assertEquals(isCovered, rights(held).covers(PermissionText.parse(wanted).orElseThrow()));
+    }
 }

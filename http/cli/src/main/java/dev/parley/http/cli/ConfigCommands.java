@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
 import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.UnsealOption;
 import dev.parley.http.cli.config.ConfigDeleteCommand;
 import dev.parley.http.cli.config.ConfigDiffCommand;
@@ -20,6 +21,7 @@ import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.files.ApplyCommand;
 import dev.parley.http.cli.files.PlanCommand;
 import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.request.ReadableListing;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -134,10 +136,11 @@ final class ConfigCommands {
         @Override
         public void run() {
             requireCount(spec, "--limit", limit);
-            String path = "/v1/config-history?limit=" + limit + "&prefix=" + Endpoint.encode(prefix);
+            NodeAnswer answer =
+                    ReadableListing.get(endpoint, terminal, "/v1/config-history?limit=" + limit, prefix, "/items");
             Listing versions = Listing.table(
                     History::line, "revision", "at", "type", "path", "author", "comment", "state", "value");
-            print(get(path).json().path("items"), versions);
+            print(answer.json().path("items"), versions);
         }
 
         private static String line(JsonNode item) {

@@ -6,6 +6,7 @@ import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.request.ReadableListing;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -26,7 +27,7 @@ final class ConfigListCommand extends AskingCommand {
 
     @Override
     public void run() {
-        NodeAnswer answer = get("/v1/config?as=flat&prefix=" + Endpoint.encode(prefix));
+        NodeAnswer answer = ReadableListing.get(endpoint, terminal, "/v1/config?as=flat", prefix, "");
         if (form.isJson()) {
             terminal.out().println(answer.text());
             return;

@@ -1,6 +1,7 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
@@ -85,7 +86,8 @@ final class UserCommands {
                 index = "1..*",
                 paramLabel = "<permission>",
                 description =
-                        "Each in quotes: a verb (read, write or manage), a kind and names, as in 'write key orders/*'")
+                        "Each in quotes: a verb (read, write or manage), a kind and names, as in 'write key orders/*'."
+                                + " For one environment of every application, add its profile: 'write config@staging *'.")
         List<String> permissions = List.of();
 
         PutRole(Terminal terminal) {
@@ -94,8 +96,9 @@ final class UserCommands {
 
         @Override
         public void run() {
-            putRole(name, permissions);
-            tell("role", name, "role " + name);
+            ObjectNode result = Endpoint.JSON.createObjectNode().put("role", name);
+            putRole(name, permissions).json().path("warnings").forEach(warning -> warn(result, warning.asText()));
+            print(result, "role " + name);
         }
     }
 

@@ -571,6 +571,8 @@ final class ConsoleBrowserTest {
                 Socket notListening = new Socket()) {
             notListening.bind(new InetSocketAddress("127.0.0.1", 0));
             server.node().useNewestFormat();
+            server.put("/v1/config/shop/prod/pool", "1");
+            server.put("/v1/config/shop/staging/pool", "2");
             register(server, "n7", notListening.getLocalPort());
             page.navigate("http://127.0.0.1:" + server.port() + "/console/audit");
             assertThat(page.getByText("Entries of node n7 are missing from this list."))
@@ -593,7 +595,8 @@ final class ConsoleBrowserTest {
                                     / 100
                             == 2);
             server.post("/v1/access/tokens", "{\"user\":\"ann\"}");
-            server.put("/v1/access/users/bob", "{\"roles\":[]}");
+            server.put("/v1/access/roles/staging", "{\"permissions\":[\"read config@staging *\"]}");
+            server.put("/v1/access/users/bob", "{\"roles\":[\"staging\"]}");
             page.navigate("http://127.0.0.1:" + server.port() + "/console/access?view=tokens");
             button("New token").click();
             textbox("User").fill("bob");
@@ -606,6 +609,11 @@ final class ConsoleBrowserTest {
             dialog().getByLabel(Pattern.compile("^Token")).fill(token);
             page.keyboard().press("Enter");
             assertThat(page.getByRole(AriaRole.MAIN)).containsText("You need the permission “read access *”");
+
+            page.navigate("http://127.0.0.1:" + server.port() + "/console/config?view=values");
+            assertThat(page.getByRole(AriaRole.MAIN)).containsText("shop/staging/pool");
+            assertThat(page.getByRole(AriaRole.MAIN)).containsText("Only the values that you may read");
+            assertThat(page.getByRole(AriaRole.MAIN)).not().containsText("shop/prod/pool");
         }
     }
 

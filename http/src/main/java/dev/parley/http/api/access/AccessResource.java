@@ -210,7 +210,7 @@ public final class AccessResource implements Resource {
         }
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             Rights rights = Access.rights(read.view(), user, read.revision());
-            Optional<Permission> missing = rights.missing(Need.of(wanted.verb(), wanted.kind(), wanted.range()));
+            Optional<Permission> missing = rights.missing(wanted);
             JsonWriter json = new JsonWriter(256);
             json.object().name("allowed").bool(missing.isEmpty());
             missing.ifPresent(part -> json.name("missing").text(part.toString()));
@@ -270,11 +270,14 @@ public final class AccessResource implements Resource {
             List<Permission> permissions = new ArrayList<>(texts.size());
             for (int i = 0; i < texts.size(); i++) {
                 String pointer = "/permissions/" + i;
-                permissions.add(PermissionText.parse(texts.get(i))
-                        .orElseThrow(() -> Problem.field(
-                                pointer,
-                                "A permission is a verb (read, write or manage), a kind and a name, as"
-                                        + " in: write key orders/*. The kind secret only takes the verb read.")));
+                permissions.add(
+                        PermissionText.parse(texts.get(i))
+                                .orElseThrow(
+                                        () -> Problem.field(
+                                                pointer,
+                                                "A permission is a verb (read, write or manage), a kind and a name, as"
+                                                        + " in: write key orders/*. The kind secret only takes the verb read."
+                                                        + " The kinds config and secret can name one profile, as in: write config@staging *")));
             }
             return new AccessCommand.PutRole(name, new Permissions(permissions));
         });

@@ -17,6 +17,7 @@ final class ConfigHistoryPage {
 
     private final JsonWriter json = new JsonWriter(4 << 10);
     private final StateView state;
+    private final ReadableFilter filter;
     private final HistoryRedactor redactor;
     private final long limit;
     private int written;
@@ -24,15 +25,18 @@ final class ConfigHistoryPage {
     /** The {@code before} of the next page; 0 if there is none. */
     private long next;
 
-    ConfigHistoryPage(OpenRead read, HistoryRedactor redactor, long limit) {
+    ConfigHistoryPage(OpenRead read, ReadableFilter filter, HistoryRedactor redactor, long limit) {
         this.state = read.view();
+        this.filter = filter;
         this.redactor = redactor;
         this.limit = limit;
         json.object().name("revision").number(read.revision()).name("items").array();
     }
 
     /** Adds the items of one revision. Returns false if the page is full, in which case the next page begins with them. */
-    boolean add(List<ConfigHistoryItem> items) {
+    boolean add(List<ConfigHistoryItem> revision) {
+        List<ConfigHistoryItem> items =
+                revision.stream().filter(item -> filter.includes(item.path())).toList();
         if (items.isEmpty()) {
             return true;
         }

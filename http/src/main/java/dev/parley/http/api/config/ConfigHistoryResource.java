@@ -2,12 +2,10 @@ package dev.parley.http.api.config;
 
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Caller;
 import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WatchedRange;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
@@ -15,7 +13,6 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.config.ArchivedHistory;
 import dev.parley.store.config.ConfigHistoryItem;
 import dev.parley.store.data.KeyRange;
@@ -37,26 +34,27 @@ public final class ConfigHistoryResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.replicated("/v1/config-history", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+        return List.of(Route.replicated("/v1/config-history", ReadableFilter.RIGHTS, AuditClass.CONTROL)
                 .get(this::get));
     }
 
     private Answer get(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         List<String> known = new ArrayList<>(WatchedRange.CONFIG_PARAMETERS);
-        known.addAll(List.of("limit", "before", "consistency", "min_revision", "timeout"));
+        known.addAll(List.of("limit", "before", ReadableFilter.PARAMETER, "consistency", "min_revision", "timeout"));
         Params params = request.params(known);
         KeyRange range = WatchedRange.ofConfig(params).range();
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
         long before = params.number("before", 1, Numbers.MAX).orElse(Numbers.MAX);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            return read.mark(Answer.json(200, page(request.caller(), read, range, limit, before)));
+            var filter = ReadableFilter.of(request.caller(), params, range);
+            return filter.mark(read.mark(Answer.json(200, page(filter, read, range, limit, before))));
         }
     }
 
-    private static JsonWriter page(Caller caller, OpenRead read, KeyRange range, long limit, long before) {
+    private static JsonWriter page(ReadableFilter filter, OpenRead read, KeyRange range, long limit, long before) {
         long compacted = ClusterState.compactionRevision(read.view());
-        ConfigHistoryPage page = new ConfigHistoryPage(read, new HistoryRedactor(caller), limit);
+        ConfigHistoryPage page = new ConfigHistoryPage(read, filter, new HistoryRedactor(filter.caller()), limit);
         addUncompacted(page, read, range, Math.min(before - 1, read.revision()), Math.max(1, compacted));
         if (compacted <= 1) {
             return page.end(1);

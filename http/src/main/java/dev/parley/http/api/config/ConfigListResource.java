@@ -7,7 +7,6 @@ import dev.parley.http.api.resource.OpenRead;
 import dev.parley.http.api.resource.ReadLevel;
 import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.ProgramForm;
@@ -17,7 +16,6 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -27,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -41,9 +40,9 @@ public final class ConfigListResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.replicated("/v1/config", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                Route.replicated("/v1/config", ReadableFilter.RIGHTS, AuditClass.CONTROL)
                         .get(this::list),
-                Route.replicated("/v1/config-diff", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                Route.replicated("/v1/config-diff", ReadableFilter.RIGHTS, AuditClass.CONTROL)
                         .get(this::diff));
     }
 
@@ -54,24 +53,28 @@ public final class ConfigListResource implements Resource {
     private Answer list(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         List<String> known = new ArrayList<>(ReadLevel.PARAMETERS);
-        known.addAll(List.of("prefix", "as", "relative", ConfigClients.PARAMETER));
+        known.addAll(List.of("prefix", "as", "relative", ReadableFilter.PARAMETER, ConfigClients.PARAMETER));
         Params params = request.params(known);
         ProgramForm form = ProgramForm.named(params.text("as").orElse("flat"))
                 .orElseThrow(() -> Problem.parameter("as", "as must be one of flat, tree, yaml, properties, env."));
-        var redactor = new HistoryRedactor(request.caller());
-        if (params.flag("relative")) {
-            Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
-            return reads.serve(
-                    request,
-                    params,
-                    List.of(KeyRange.prefix(folder)),
-                    (read, reserveHeap) -> relative(redactor.redact(read), reserveHeap, folder, form));
+        if (params.flag(ReadableFilter.PARAMETER)
+                && ConfigClients.client(request, params).isPresent()) {
+            // The client would count as a reader of roll-outs that it may not see, and its silence could stop them.
+            throw Problem.parameter(ReadableFilter.PARAMETER, "readable cannot be combined with a client's name.");
         }
-        KeyRange range = prefix(params);
-        return reads.serve(request, params, List.of(range), (read, reserveHeap) -> {
-            Map<String, Bytes> entries = entries(redactor.redact(read), range);
+        boolean isRelative = params.flag("relative");
+        Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
+        KeyRange range = isRelative ? KeyRange.prefix(folder) : prefix(params);
+        var redactor = new HistoryRedactor(request.caller());
+        var filter = ReadableFilter.of(request.caller(), params, range);
+        return filter.mark(reads.serve(request, params, List.of(range), (read, reserveHeap) -> {
+            OpenRead visible = redactor.redact(filter.apply(read));
+            if (isRelative) {
+                return relative(visible, reserveHeap, folder, form);
+            }
+            Map<String, Bytes> entries = entries(visible, range);
             return content(List.of(new ConfigLayer("", entries)), form, () -> ConfigForms.absolute(form, entries));
-        });
+        }));
     }
 
     /** Paths are relative to a whole folder, so {@code shop} means {@code shop/} and does not match {@code shopping}. */
@@ -108,17 +111,20 @@ public final class ConfigListResource implements Resource {
 
     private Answer diff(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(List.of("prefix", "from", "to", "consistency", "min_revision", "timeout"));
+        Params params = request.params(
+                List.of("prefix", "from", "to", ReadableFilter.PARAMETER, "consistency", "min_revision", "timeout"));
         KeyRange range = prefix(params);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             long from = params.number("from", 0, Numbers.MAX)
                     .orElseThrow(() -> Problem.parameter("from", "from is missing."));
             long to = params.number("to", 0, Numbers.MAX).orElse(read.revision());
             var redactor = new HistoryRedactor(request.caller());
-            Map<String, Bytes> before =
-                    ConfigReads.at(read, "from", from, past -> entries(redactor.redact(past), range));
-            Map<String, Bytes> after = ConfigReads.at(read, "to", to, past -> entries(redactor.redact(past), range));
-            return read.mark(Answer.json(200, differences(from, to, before, after)));
+            var filter = ReadableFilter.of(request.caller(), params, range);
+            Function<OpenRead, Map<String, Bytes>> visible =
+                    past -> entries(redactor.redact(filter.apply(past)), range);
+            Map<String, Bytes> before = ConfigReads.at(read, "from", from, visible);
+            Map<String, Bytes> after = ConfigReads.at(read, "to", to, visible);
+            return filter.mark(read.mark(Answer.json(200, differences(from, to, before, after))));
         }
     }
 

@@ -97,7 +97,7 @@ public record RouteRights(Openness openness, Needs needs) implements RouteRole {
         return request.changes() ? Verb.MANAGE : Verb.READ;
     }
 
-    private static KeyRange selectedRange(Request request) {
+    public static KeyRange selectedRange(Request request) {
         Params params = request.someParams(RANGE_PARAMETERS);
         Optional<Bytes> only =
                 params.firstOf(KeyRanges.PARAMETERS).isPresent() ? Optional.empty() : params.bytes("key");

@@ -509,4 +509,40 @@ final class LimitedUsersTest {
             """);
         assertEquals(0, enforced.server().http().faults());
     }
+
+    @Test
+    void permissionsByEnvironment() {
+        done("PUT /v1/config/env/_base/size 1");
+        done("PUT /v1/config/env/live/pool 2");
+        done("PUT /v1/config/env/hidden/pool 3");
+        String user = user("env", "write config@try *", "read config@live env*", "manage access env-*");
+        assertTable(user, """
+            201 PUT /v1/config/env/try/pool 4
+            201 PUT /v1/config/env2/try/hidden 4
+            403 PUT /v1/config/env/live/pool 4
+            403 PUT /v1/config/env/_base/size 4
+            403 POST /v1/config-releases {"changes":[{"path":"env/try/a","value":1},{"path":"env/live/a","value":1}]}
+            403 POST /v1/config-rollbacks {"prefix":"env/","revision":1}
+            200 GET /v1/config-apps/env?profiles=live
+            403 GET /v1/config-apps/env?profiles=try
+            403 GET /v1/config
+            403 GET /v1/config?readable=false
+            403 GET /v1/config-history?prefix=env/
+            403 GET /v1/config-diff?from=0
+            200 GET /v1/config?readable=true&prefix=env&relative=true&as=properties
+            200 GET /v1/config-history?prefix=&readable=true
+            200 GET /v1/config-diff?from=0&readable=true
+            400 GET /v1/config?readable=true&client=a
+            201 PUT /v1/access/roles/env-a {"permissions":["write config@try a*","write config a/try/*"]}
+            403 PUT /v1/access/roles/env-b {"permissions":["write config@live *"]}
+            403 PUT /v1/access/roles/env-b {"permissions":["write config a/*"]}
+            """);
+        assertTable(user("no-config", "read key *"), "403 GET /v1/config?readable=true");
+        assertEquals(
+                "{\"env/_base/size\":1,\"env/live/pool\":2}",
+                enforced.send("GET /v1/config?readable=true", user).json().toString());
+        JsonNode newest = enforced.send("GET /v1/config-history?prefix=&readable=true&limit=1", user)
+                .json();
+        assertEquals(List.of("env/live/pool"), newest.findValuesAsText("path"));
+    }
 }

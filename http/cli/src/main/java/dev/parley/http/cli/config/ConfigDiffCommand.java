@@ -9,6 +9,7 @@ import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.OneLine;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.request.ReadableListing;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
@@ -67,8 +68,8 @@ public final class ConfigDiffCommand extends AskingCommand {
     private JsonNode differences() {
         boolean hasTo = spec.commandLine().getParseResult().hasMatchedPositional(1);
         if (application.isEmpty() && isRevision(from) && (!hasTo || isRevision(to))) {
-            return get("/v1/config-diff?from=" + Long.parseLong(from) + (hasTo ? "&to=" + Long.parseLong(to) : "")
-                            + "&prefix=" + Endpoint.encode(prefix))
+            String target = "/v1/config-diff?from=" + Long.parseLong(from) + (hasTo ? "&to=" + Long.parseLong(to) : "");
+            return ReadableListing.get(endpoint, terminal, target, prefix, "/changes")
                     .json()
                     .path("changes");
         }
