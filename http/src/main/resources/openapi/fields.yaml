@@ -2,6 +2,9 @@
 
 common:
   after_ms: How many milliseconds after the commit the member applied the change
+  approvals: How many approvals a change needs, 0 to 5; the default is 1
+  approved_by: The users who approved the change
+  approvers: An approver needs one of these roles; if there are none, every user who may write the paths can approve
   at: When it happened
   author: "Who made the change: the authenticated user, or else the header Parley-Author"
   candidate: The name of the candidate, 1 to 128 characters
@@ -12,6 +15,9 @@ common:
   create_revision: The revision that created the key
   delete: True if the change deletes the entry
   disk: Present while the node's disk is nearly full
+  emergency: The reason for overriding protections and freezes
+  emergency_by: The user who declared the emergency
+  except: The users whose changes need no approvals
   expires_at: When the token expires, or null if it never does
   filtered: True if the response omits whatever the user may not read
   group: The name of the group
@@ -23,6 +29,7 @@ common:
   last_sequence: The sequence number of the ledger's newest entry
   leaf: The hash of the leaf, in hexadecimal
   lease: The id of the lease that it is attached to
+  min_duration: The minimum duration of the first stage of a required roll-out; the default is 1m
   mod_revision: The revision that last changed the key
   more: True if another page follows
   next: Pass this as the parameter after to get the next page
@@ -31,12 +38,14 @@ common:
   permissions: The role's permissions, such as read key orders/*
   prev: The previous version, if the request asked for it and the history still has it
   proposal: The id of the proposal on which the members voted
+  review: The id of the review in which the change was approved
   revision: The store revision that the response reflects
   roles: The names of the user's roles
   room: The name of the chat room
   root: The root hash of the Merkle tree, in hexadecimal
   sequence: The number of the entry in its ledger, starting at 1
   split: The number of parts, if the operation was split across several revisions
+  staged: True if a change needs a roll-out with a partial first stage and both thresholds
   stamp: A Lamport timestamp
   token: The fencing token, which is greater than that of every earlier grant
   unchanged: Refuses the change if certain entries have changed since a revision
@@ -364,6 +373,47 @@ schemas:
     revision: The revision that last changed the roll-out
     changes: The entries to set or delete
     reports: The status of individual clients
+  Protection:
+    profile: The protected profile, which includes the base layers and the schemas
+    prefix: The protected prefix
+  ProtectionList:
+    items: The protections
+  Freeze:
+    profile: The frozen profile, which includes the base layers and the schemas
+    prefix: The frozen prefix
+    comment: The reason for the freeze
+  FreezeList:
+    items: The freezes
+  ReviewRequest:
+    changes: The entries to set or delete; give either changes or rollback
+    rollback: The entries to revert, without a comment of their own
+    stages: The stages, if the change is a roll-out
+    stop_when: The thresholds at which the roll-out stops
+    healthy: The health query of the roll-out
+  ReviewChange:
+    path: The path of the entry
+    value: The new JSON value, until the review is applied or rejected
+    current: The value that the entry has now, until the review is applied or rejected
+    current_omitted: True if the current value is omitted to limit the size of the response
+  Review:
+    id: The id of the review
+    state: open, outdated, submitted (the members are voting), applied or rejected
+    at: When the review was opened
+    paths: The changed paths; a list of reviews shows the first 20
+    count: The number of changed paths
+    approvals_missing: The smallest number of approvals that the review still needs
+    approver_roles: The roles from which approvals are missing
+    may_approve: True if an approval by the caller would count
+    stages: The stages, if the change is a roll-out
+    stop_when: The thresholds at which the roll-out stops
+    healthy: The health query of the roll-out
+    reason: Why the review is outdated or was rejected
+    rejected_by: The user who rejected the review
+    revision: The revision that committed the release or started the roll-out
+    rollout: The id of the roll-out that the last approval started
+    changes: The entries to set or delete, if the caller may read all of them
+  ReviewList:
+    items: The reviews, newest first
   Application:
     name: The name of the application
     profiles: The application's profiles

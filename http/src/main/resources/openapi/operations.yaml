@@ -140,19 +140,19 @@ configuration:
   GET /v1/config-watch:
     {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, client, read], headers: [Parley-Client], 200: ConfigChanges}
   PUT /v1/config-schemas/<prefix>:
-    {id: putConfigSchema, does: Attach a JSON Schema, ask: /v1/config-schemas/db/port, query: [force, timeout], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
+    {id: putConfigSchema, does: Attach a JSON Schema, ask: /v1/config-schemas/db/port, query: [force, timeout, emergency], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
   GET /v1/config-schemas/<prefix>:
     {id: getConfigSchema, does: Show a schema, ask: /v1/config-schemas/db/port, query: [read], 200: json}
   GET /v1/config-schemas:
     {id: listConfigSchemas, does: List the schemas, query: [read], 200: ConfigSchemaList}
   DELETE /v1/config-schemas/<prefix>:
-    {id: deleteConfigSchema, does: Remove a schema, ask: /v1/config-schemas/db/port, query: [timeout], 204: none}
+    {id: deleteConfigSchema, does: Remove a schema, ask: /v1/config-schemas/db/port, query: [timeout, emergency], 204: none}
   POST /v1/config-acks:
     {id: reportConfig, does: Report which revision a client runs, query: [timeout], body: Report, example: {client: web-1, prefix: db/, revision: 1, status: applied}, 200: Report, 201: Report}
   GET /v1/config-acks:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
-    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, unseal], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, unseal, emergency], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
   GET /v1/config-instances/<application>:
     {id: listInstances, does: List the instances of an application, needs: "The request needs `read config` on the application's layer of each profile that it names, or else on all of its layers.", ask: "/v1/config-instances/orders?profiles=prod", query: [profiles, page, read], 200: InstancePage}
   GET /v1/config-trials:
@@ -166,13 +166,37 @@ configuration:
   POST /v1/config-rollouts/<id>:pause:
     {id: pauseRollout, does: Pause a roll-out, ask: "/v1/config-rollouts/1:pause", query: [comment, timeout], 200: Rollout}
   POST /v1/config-rollouts/<id>:continue:
-    {id: continueRollout, does: Resume a paused roll-out, ask: "/v1/config-rollouts/1:continue", query: [comment, timeout], 200: Rollout}
+    {id: continueRollout, does: Resume a paused roll-out, ask: "/v1/config-rollouts/1:continue", query: [comment, timeout, emergency], 200: Rollout}
   POST /v1/config-rollouts/<id>:finish:
-    {id: finishRollout, does: Give all clients the new value now, ask: "/v1/config-rollouts/1:finish", query: [comment, timeout], 200: Rollout}
+    {id: finishRollout, does: Give all clients the new value now, ask: "/v1/config-rollouts/1:finish", query: [comment, timeout, emergency], 200: Rollout}
   POST /v1/config-rollouts/<id>:abort:
     {id: abortRollout, does: Give all clients the previous value, ask: "/v1/config-rollouts/1:abort", query: [comment, timeout], 200: Rollout}
   DELETE /v1/config/<path>:
     {id: deleteConfig, does: Delete an entry, ask: /v1/config/db/host, query: [change, comment], answer headers: [Parley-Deleted], 202: ConfigChanged, 204: none}
+
+protections and reviews:
+  PUT /v1/config-protections:
+    {id: protectConfig, does: Protect profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-protections?profiles=prod", query: [profiles, prefix, timeout], body: ProtectionPolicy, example: {approvals: 1}, 204: none}
+  GET /v1/config-protections:
+    {id: listProtections, does: List the protections, query: [read], 200: ProtectionList}
+  POST /v1/config-reviews:
+    {id: openReview, does: Request the approval of a change, needs: "The change needs `write config` on every path.", query: [quorum, timeout, unseal], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
+  GET /v1/config-reviews:
+    {id: listReviews, does: List the reviews, query: [state, read], 200: ReviewList}
+  GET /v1/config-reviews/<id>:
+    {id: getReview, does: Show a review, ask: /v1/config-reviews/1, query: [read], 200: Review}
+  POST /v1/config-reviews/<id>:approve:
+    {id: approveReview, does: Approve a review, needs: "The approver needs `write config` on every path and a role that the protection names, and must not be the author.", ask: "/v1/config-reviews/1:approve", query: [timeout], 200: Review}
+  POST /v1/config-reviews/<id>:reject:
+    {id: rejectReview, does: Reject or withdraw a review, needs: "The user must be the author or an approver, or have `write config` and `manage config` on every path.", ask: "/v1/config-reviews/1:reject", query: [comment, timeout], 200: Review}
+  DELETE /v1/config-protections:
+    {id: unprotectConfig, does: Remove a protection, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-protections?profiles=prod", query: [profiles, prefix, timeout], 204: none}
+  PUT /v1/config-freezes:
+    {id: freezeConfig, does: Freeze profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-freezes?profiles=prod&comment=sale", query: [profiles, prefix, comment, timeout], 204: none}
+  GET /v1/config-freezes:
+    {id: listFreezes, does: List the freezes, query: [read], 200: FreezeList}
+  DELETE /v1/config-freezes:
+    {id: unfreezeConfig, does: End a freeze, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-freezes?profiles=prod", query: [profiles, prefix, timeout], 204: none}
 
 processes:
   PUT /v1/processes/<name>:

@@ -21,7 +21,7 @@ lists:
   read: [consistency, min_revision, timeout]
   range: [prefix, start, end]
   page: [limit, after]
-  change: [quorum, applied, timeout, unseal]
+  change: [quorum, applied, timeout, unseal, emergency]
   audit: [user, text, refused, until, before, limit]
 
 parameters:
@@ -61,7 +61,7 @@ parameters:
   permission: [text, "The permission to check, such as read key orders/*"]
   prefix: [text, "Select only names with this prefix"]
   prev: [boolean, "Include the previous value"]
-  profiles: [text, "Up to 8 profiles, separated by commas; later ones win (default: default)"]
+  profiles: [text, "Up to 8 profiles, separated by commas; in a read, later ones win (default: default)"]
   quorum: [text, "How many members must accept the change: majority (default), all or a number"]
   refused: [boolean, "Return only requests that were answered with 401 or 403"]
   readable: [boolean, "Omit the paths that the user may not read, instead of refusing the request"]
@@ -72,13 +72,14 @@ parameters:
   scope: [text, "all (default), or local for the members that joined through this node"]
   secrets: [text, "sealed (default), or open to get secrets as plain text"]
   start: [text, "The start of the range, inclusive"]
-  state: [text, "Return only processes in this state"]
+  state: [text, "Return only items in this state"]
   status: [text, "Return only reports with this status"]
   tag: [text, "Return only processes with this tag"]
   text: [text, "Return only entries whose method, route, objects, address or request id contain this text, in upper or lower case"]
   timeout: [duration, "How long the request may wait, up to 60s (default 5s)"]
   to: [integer, "The revision to end at"]
   ttl: [duration, "The time to live"]
+  emergency: [text, "The reason for overriding protections and freezes; needs `manage config` on the paths"]
   unseal: [boolean, "Allow plain text to replace a secret"]
   until: [time, "Return only entries up to this time"]
   user: [text, The name of a user]
@@ -184,7 +185,7 @@ schemas:
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
   ConfigHistory: {revision: integer, items: [ConfigVersion], more: boolean, next: integer or null, (complete_since): integer}
-  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text}
+  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text}
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
   ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
   Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
@@ -198,7 +199,7 @@ schemas:
   TrialList: {rollouts: [integer]}
   TrialReport: {rollout: NumberOrText, (client): text, session: text, status: text, (reason): text}
   TrialState: {state: text, rejected: boolean, reason: text, interval_ms: integer}
-  Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json]}
+  Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json], (review): text, (approved_by): [text], (emergency): text, (emergency_by): text}
   ConfigValues: {"*": json}
   Application: {name: text, profiles: [text]}
   ApplicationList: {revision: integer, applications: [Application], (filtered): boolean}
@@ -217,6 +218,15 @@ schemas:
   ConfigSchemaList: {revision: integer, items: [ConfigSchema], (filtered): boolean}
   ReportPage: {items: [Report], revision: integer, more: boolean, next: text or null, (filtered): boolean}
   RolloutList: {revision: integer, items: [Rollout], (filtered): boolean}
+  ProtectionPolicy: {(approvals): integer, (approvers): [text], (except): [text], (staged): boolean, (min_duration): duration}
+  Protection: {(profile): text, (prefix): text, approvals: integer, approvers: [text], except: [text], staged: boolean, (min_duration): duration, author: text, at: time}
+  ProtectionList: {revision: integer, items: [Protection], (filtered): boolean}
+  Freeze: {(profile): text, (prefix): text, comment: text, author: text, at: time}
+  FreezeList: {revision: integer, items: [Freeze], (filtered): boolean}
+  ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince}
+  ReviewChange: {path: text, (value): json, (delete): boolean, (current): json, (current_omitted): boolean}
+  Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (changes): [ReviewChange]}
+  ReviewList: {revision: integer, items: [Review], (filtered): boolean}
 
   RestartIntensity: {(restarts): integer, (within): duration}
   Placement: {(strategy): text, (labels): [text]}

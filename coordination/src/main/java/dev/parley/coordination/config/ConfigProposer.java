@@ -114,6 +114,20 @@ public final class ConfigProposer {
             Duration timeout,
             Optional<RolloutPlan> plan,
             Optional<UnchangedSince> unchanged) {
+        /** The request for a change that was stored in a review. */
+        public static Request of(ConfigCommand.ProposeChecked change, Duration timeout) {
+            ConfigCommand.Propose stored = change.proposal();
+            return new Request(
+                    stored.changes(),
+                    stored.quorum(),
+                    AppliedBy.NONE,
+                    stored.precondition(),
+                    stored.comment(),
+                    timeout,
+                    change.plan(),
+                    change.unchanged());
+        }
+
         public Request inStages(RolloutPlan stages) {
             return new Request(
                     changes, quorum, appliedBy, precondition, comment, timeout, Optional.of(stages), unchanged);
@@ -137,7 +151,7 @@ public final class ConfigProposer {
         }
 
         /** The command for changes that satisfied the schemas of the affected applications at a revision. */
-        public Command commandCheckedAt(long revision) {
+        public ConfigCommand.ProposeChecked commandCheckedAt(long revision) {
             return new ConfigCommand.ProposeChecked(proposal(), plan, unchanged, revision);
         }
 

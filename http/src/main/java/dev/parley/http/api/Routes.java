@@ -40,8 +40,10 @@ import dev.parley.http.api.config.ConfigHistoryResource;
 import dev.parley.http.api.config.ConfigInstanceResource;
 import dev.parley.http.api.config.ConfigListResource;
 import dev.parley.http.api.config.ConfigProposalResource;
+import dev.parley.http.api.config.ConfigProtectionResource;
 import dev.parley.http.api.config.ConfigReleaseResource;
 import dev.parley.http.api.config.ConfigResource;
+import dev.parley.http.api.config.ConfigReviewResource;
 import dev.parley.http.api.config.ConfigRolloutResource;
 import dev.parley.http.api.config.ConfigSchemaResource;
 import dev.parley.http.api.config.ConfigSealResource;
@@ -202,6 +204,8 @@ public final class Routes implements Protocol {
                 new ConfigHistoryResource(),
                 new ConfigProposalResource(),
                 new ConfigRolloutResource(configChanges, node.healthQueries()),
+                new ConfigReviewResource(configChanges, node.healthQueries()),
+                new ConfigProtectionResource(),
                 new ConfigAckResource(),
                 new ConfigTrialResource(),
                 new ConfigInstanceResource(

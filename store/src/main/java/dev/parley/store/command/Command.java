@@ -81,6 +81,9 @@ public sealed interface Command {
                     LockCommand,
                     ConfigCommand,
                     RolloutCommand,
+                    ProtectionCommand,
+                    ReviewCommand,
+                    EmergencyOverride,
                     ProcessCommand,
                     Conditional,
                     WhenMatches {

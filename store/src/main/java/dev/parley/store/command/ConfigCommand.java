@@ -65,6 +65,10 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
             }
         }
 
+        public List<Key> paths() {
+            return changes.stream().map(ConfigChange::path).toList();
+        }
+
         @Override
         public int sinceLevel() {
             return changes.size() > Limits.CHANGES_PER_SMALL_PROPOSAL_MAX
@@ -121,6 +125,11 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
     record ConfigChange(Key path, Optional<Bytes> json) {
         public ConfigChange {
             json.ifPresent(Bounds::value);
+        }
+
+        /** Keeps only the path, and whether the change deletes it. */
+        public ConfigChange withoutValue() {
+            return new ConfigChange(path, json.map(value -> Bytes.EMPTY));
         }
 
         public void writeTo(BinaryWriter out) {

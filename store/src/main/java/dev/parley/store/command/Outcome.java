@@ -173,6 +173,46 @@ public sealed interface Outcome {
     @StoredAs(142)
     record ConfigChanged(Key path, long revision) implements Refused {}
 
+    /** A review was opened or rejected, or it received an approval and needs more. */
+    @StoredAs(154)
+    record ReviewStored(long review) implements Done {}
+
+    /** The refusals that concern protections, freezes and reviews. */
+    sealed interface ProtectionRefused extends Refused {}
+
+    @StoredAs(155)
+    record Frozen(Key path, ProtectedScope scope, String comment) implements ProtectionRefused {}
+
+    @StoredAs(156)
+    record NeedsReview(Key path, ProtectedScope scope) implements ProtectionRefused {}
+
+    @StoredAs(157)
+    record NeedsRollout(Key path, ProtectedScope scope, Duration firstStageMin) implements ProtectionRefused {}
+
+    /** The command depends on the identity of users, but access control is not enforced. */
+    @StoredAs(158)
+    record NotEnforced() implements ProtectionRefused {}
+
+    @StoredAs(159)
+    record ProtectionUnknown(ProtectedScope scope) implements ProtectionRefused {}
+
+    @StoredAs(160)
+    record FreezeUnknown(ProtectedScope scope) implements ProtectionRefused {}
+
+    @StoredAs(161)
+    record ReviewUnknown(long review) implements ProtectionRefused {}
+
+    @StoredAs(162)
+    record ReviewClosed(long review) implements ProtectionRefused {}
+
+    /** @param authorLostPermission false if the cause is a change of the configuration */
+    @StoredAs(163)
+    record ReviewOutdated(long review, boolean authorLostPermission) implements ProtectionRefused {}
+
+    /** @param roles the roles from which approvals are missing */
+    @StoredAs(164)
+    record NotAnApprover(boolean isAuthor, List<String> roles) implements ProtectionRefused {}
+
     // -- processes ------------------------------------------------------------------------------------------------
 
     sealed interface ProcessDone extends Done {}

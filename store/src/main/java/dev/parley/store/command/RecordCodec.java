@@ -45,6 +45,11 @@ final class RecordCodec {
             Map.entry(UserBinding.class, UserBinding::read),
             Map.entry(ConfigCommand.Propose.class, in -> ConfigCodec.readCommand(in.u8(), in)),
             Map.entry(RolloutPlan.class, RolloutPlan::read),
+            Map.entry(ConfigCommand.ProposeChecked.class, in -> ConfigCodec.readCommand(in.u8(), in)),
+            Map.entry(Command.ClientCommand.class, CommandCodec::read),
+            Map.entry(ProtectedScope.class, ProtectedScope::read),
+            Map.entry(ProtectedScope.Selection.class, ProtectedScope.Selection::read),
+            Map.entry(ProtectionPolicy.class, ProtectionPolicy::read),
             Map.entry(TrialStatus.class, TrialStatus::read),
             Map.entry(QueryResult.class, QueryResult::read),
             Map.entry(RolloutCommand.Wish.class, in -> RolloutCommand.Wish.ofCode(in.u8())),
@@ -119,7 +124,10 @@ final class RecordCodec {
             case Permissions permissions -> permissions.writeTo(out);
             case IssuerSettings settings -> settings.writeTo(out);
             case UserBinding binding -> binding.writeTo(out);
-            case ConfigCommand.Propose proposal -> ConfigCodec.write(out, proposal);
+            case Command command -> CommandCodec.write(out, command);
+            case ProtectedScope scope -> scope.writeTo(out);
+            case ProtectedScope.Selection selection -> selection.writeTo(out);
+            case ProtectionPolicy policy -> policy.writeTo(out);
             case RolloutPlan plan -> plan.writeTo(out);
             case TrialStatus status -> out.u8(status.ordinal());
             case QueryResult result -> result.writeTo(out);

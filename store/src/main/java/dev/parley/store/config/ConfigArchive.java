@@ -109,7 +109,8 @@ public final class ConfigArchive {
         return ArchiveSeries.find(map, ArchiveSeries.Kind.WRITES, write.path()).orElseGet(() -> {
             ArchiveSeries empty = ArchiveSeries.empty(ArchiveSeries.Kind.WRITES, write.path());
             return map.liveAt(Keyspace.CONFIG, write.path(), write.revision() - 1)
-                    .map(replaced -> new ConfigHistoryItem.Write(write.path(), replaced, 0, "", Optional.empty()))
+                    .map(replaced -> new ConfigHistoryItem.Write(
+                            write.path(), replaced, 0, "", Optional.empty(), Optional.empty()))
                     .map(baseline -> empty.append(map, baseline.revision(), baseline.encode()))
                     .orElse(empty);
         });

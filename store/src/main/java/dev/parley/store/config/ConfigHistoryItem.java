@@ -11,7 +11,9 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.Version;
 import dev.parley.store.data.VersionCodec;
+import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
@@ -20,12 +22,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What one revision did to one path of the configuration. */
 public sealed interface ConfigHistoryItem {
     Key path();
 
     long revision();
+
+    Optional<Clearance> clearance();
+
+    /** Stores the presence of a clearance in the second bit of an older flag, so that items without a clearance keep their bytes. */
+    private static void writeFlags(BinaryWriter out, boolean flag, Optional<Clearance> clearance) {
+        out.u8((flag ? 1 : 0) | (clearance.isPresent() ? 2 : 0));
+        clearance.ifPresent(present -> present.writeTo(out));
+    }
+
+    private static Optional<Clearance> readClearance(BinaryReader in, int flags) {
+        return (flags & 2) == 0 ? Optional.empty() : Optional.of(Clearance.read(in));
+    }
 
     /** The proposal behind a change. @param node through which it was proposed */
     record Source(long proposal, String node, String comment) {}
@@ -35,7 +50,13 @@ public sealed interface ConfigHistoryItem {
      *
      * @param deletedBy empty for a put, whose {@link ConfigEntry} names its proposal, and for a deletion by a roll-out
      */
-    record Write(Key path, Version version, long atMillis, String author, Optional<Source> deletedBy)
+    record Write(
+            Key path,
+            Version version,
+            long atMillis,
+            String author,
+            Optional<Source> deletedBy,
+            Optional<Clearance> clearance)
             implements ConfigHistoryItem {
         @Override
         public long revision() {
@@ -53,7 +74,7 @@ public sealed interface ConfigHistoryItem {
         Bytes encode() {
             BinaryWriter out =
                     new BinaryWriter(256).i64(revision()).i64(atMillis).text(author);
-            out.flag(deletedBy.isPresent());
+            writeFlags(out, deletedBy.isPresent(), clearance);
             deletedBy.ifPresent(by -> out.i64(by.proposal()).text(by.node()).text(by.comment()));
             return out.raw(VersionCodec.encode(version).unsafeArray()).toBytes();
         }
@@ -63,9 +84,11 @@ public sealed interface ConfigHistoryItem {
             long revision = in.i64();
             long atMillis = in.i64();
             String author = in.text();
+            int flags = in.u8();
+            Optional<Clearance> clearance = readClearance(in, flags);
             Optional<Source> deletedBy =
-                    in.flag() ? Optional.of(new Source(in.i64(), in.text(), in.text())) : Optional.empty();
-            return new Write(path, VersionCodec.decode(revision, in.rest()), atMillis, author, deletedBy);
+                    (flags & 1) != 0 ? Optional.of(new Source(in.i64(), in.text(), in.text())) : Optional.empty();
+            return new Write(path, VersionCodec.decode(revision, in.rest()), atMillis, author, deletedBy, clearance);
         }
     }
 
@@ -82,26 +105,29 @@ public sealed interface ConfigHistoryItem {
             Rollout.State state,
             int stage,
             String reason,
-            Optional<Bytes> value)
+            Optional<Bytes> value,
+            Optional<Clearance> clearance)
             implements ConfigHistoryItem {
         Bytes encode() {
             BinaryWriter out = new BinaryWriter(256).i64(revision).i64(atMillis).i64(rollout);
-            out.u8(state.code()).i32(stage).text(reason).flag(value.isPresent());
+            out.u8(state.code()).i32(stage).text(reason);
+            writeFlags(out, value.isPresent(), clearance);
             value.ifPresent(json -> out.raw(json.unsafeArray()));
             return out.toBytes();
         }
 
         static RolloutStep decode(Key path, Bytes content) {
             BinaryReader in = new BinaryReader(content);
-            return new RolloutStep(
-                    path,
-                    in.i64(),
-                    in.i64(),
-                    in.i64(),
-                    Rollout.State.ofCode(in.u8()),
-                    in.i32(),
-                    in.text(),
-                    in.flag() ? Optional.of(in.rest()) : Optional.empty());
+            long revision = in.i64();
+            long atMillis = in.i64();
+            long rollout = in.i64();
+            Rollout.State state = Rollout.State.ofCode(in.u8());
+            int stage = in.i32();
+            String reason = in.text();
+            int flags = in.u8();
+            Optional<Clearance> clearance = readClearance(in, flags);
+            Optional<Bytes> value = (flags & 1) != 0 ? Optional.of(in.rest()) : Optional.empty();
+            return new RolloutStep(path, revision, atMillis, rollout, state, stage, reason, value, clearance);
         }
     }
 
@@ -121,8 +147,10 @@ public sealed interface ConfigHistoryItem {
     }
 
     private static List<ConfigHistoryItem> writes(MapView view, RevisionRecord record, List<Change> changes) {
-        Optional<Source> source =
-                ConfigProposals.committed(view, record).map(by -> new Source(by.id(), by.node(), by.comment()));
+        Optional<ConfigProposal> proposal = ConfigProposals.committed(view, record);
+        Optional<Clearance> clearance = proposal.flatMap(ConfigProposal::clearance)
+                .or(() -> changedRollouts(view, record).findFirst().flatMap(Rollout::clearance));
+        Optional<Source> source = proposal.map(by -> new Source(by.id(), by.node(), by.comment()));
         List<ConfigHistoryItem> items = new ArrayList<>();
         for (Change change : changes) {
             if (change.keyspace() == Keyspace.CONFIG) {
@@ -133,7 +161,8 @@ public sealed interface ConfigHistoryItem {
                         version,
                         record.atMillis(),
                         record.author(),
-                        put.isPresent() ? Optional.empty() : source));
+                        put.isPresent() ? Optional.empty() : source,
+                        clearance));
             }
         }
         return items;
@@ -142,11 +171,7 @@ public sealed interface ConfigHistoryItem {
     private static List<ConfigHistoryItem> steps(MapView view, RevisionRecord record, List<Change> changes) {
         // Only a restore from a backup changes more than one roll-out in a revision.
         Map<Key, Rollout> rollouts = new HashMap<>();
-        record.changes().stream()
-                .filter(change -> change.keyspace() == Keyspace.CONFIG_ROLLOUT)
-                .flatMap(change -> view.liveAt(Keyspace.CONFIG_ROLLOUT, change.key(), record.revision()).stream())
-                .map(Rollout::of)
-                .forEach(rollout -> rollout.paths().forEach(path -> rollouts.put(path, rollout)));
+        changedRollouts(view, record).forEach(rollout -> rollout.paths().forEach(path -> rollouts.put(path, rollout)));
         List<ConfigHistoryItem> items = new ArrayList<>();
         for (Change change : changes) {
             Rollout rollout = rollouts.get(change.key());
@@ -160,9 +185,17 @@ public sealed interface ConfigHistoryItem {
                         rollout.state(),
                         rollout.begun().size(),
                         rollout.reason(),
-                        Rollouts.stagedValue(view, change.key(), record.revision())));
+                        Rollouts.stagedValue(view, change.key(), record.revision()),
+                        rollout.clearance()));
             }
         }
         return items;
+    }
+
+    private static Stream<Rollout> changedRollouts(MapView view, RevisionRecord record) {
+        return record.changes().stream()
+                .filter(change -> change.keyspace() == Keyspace.CONFIG_ROLLOUT)
+                .flatMap(change -> view.liveAt(Keyspace.CONFIG_ROLLOUT, change.key(), record.revision()).stream())
+                .map(Rollout::of);
     }
 }

@@ -1,8 +1,11 @@
 package dev.parley.store.config;
 
+import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.ProfilePaths;
+import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,6 +45,20 @@ public final class SchemaScope {
                 fixed.size() == segments.size()
                         ? prefix
                         : fixed.stream().map(segment -> segment + "/").collect(Collectors.joining())));
+    }
+
+    /** Whether the schema can apply to a covered path. Only the layer counts, because names within a layer have several spellings. */
+    boolean overlaps(ProtectedScope scope) {
+        if (scope.isProfile()) {
+            return ProfilePaths.mayFeed(
+                    scope.name(), Bytes.utf8(resolvedFor(ApplicationSchemas.SHARED + "/" + scope.name())));
+        }
+        String[] covered = scope.name().split("/", -1);
+        return IntStream.range(0, Math.min(LAYER_SEGMENTS, Math.min(segments.size(), covered.length)))
+                .allMatch(i -> segments.get(i).equals("*")
+                        || segments.get(i).equals(covered[i])
+                        || (i == segments.size() - 1 && covered[i].startsWith(segments.get(i)))
+                        || (i == covered.length - 1 && segments.get(i).startsWith(covered[i])));
     }
 
     public boolean matchesLiterally(Key path) {

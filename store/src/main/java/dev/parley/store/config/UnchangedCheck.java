@@ -24,7 +24,11 @@ public final class UnchangedCheck {
 
     /** Why the condition does not hold at the revision {@code newest}; empty if it holds. */
     public static Optional<Outcome> refusal(MapView view, long newest, UnchangedSince condition) {
-        long revision = condition.revision();
+        return refusal(view, newest, condition.ranges(), condition.revision());
+    }
+
+    /** @param ranges each is one path or a prefix */
+    static Optional<Outcome> refusal(MapView view, long newest, List<KeyRange> ranges, long revision) {
         if (revision > newest) {
             return Optional.of(new Outcome.RevisionAhead(newest));
         }
@@ -34,7 +38,6 @@ public final class UnchangedCheck {
         if (gap.isPresent()) {
             return Optional.of(new Outcome.RevisionGone(gap.get().next()));
         }
-        List<KeyRange> ranges = condition.ranges();
         long archivedSince = Math.min(newest, ConfigArchive.since(view).orElse(newest));
         return archivedChange(view, ranges, revision).or(() -> earlierChange(view, ranges, revision, archivedSince));
     }

@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
@@ -60,6 +61,12 @@ public final class BinaryWriter {
     /** At most 65,535 bytes of UTF-8. */
     public BinaryWriter text(String value) {
         return shortBytes(value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public BinaryWriter texts(List<String> values) {
+        i32(values.size());
+        values.forEach(this::text);
+        return this;
     }
 
     public BinaryWriter key(Key key) {

@@ -45,6 +45,10 @@ public enum Keyspace {
     CONFIG_ROLLOUT(40),
     /** What roll-outs did to a path of the configuration, see {@link PathTrail}. */
     CONFIG_TRAIL(41),
+    /** Protections and freezes of the configuration, see {@link Protections}. */
+    CONFIG_PROTECTION(42),
+    /** Changes of the configuration that were submitted for approval, see {@link Reviews}. */
+    CONFIG_REVIEW(43),
     /** How much may be stored below prefixes of keys, see {@link Quotas}. */
     QUOTA(130);
 
@@ -73,6 +77,8 @@ public enum Keyspace {
             case 16 -> ACCESS;
             case 40 -> CONFIG_ROLLOUT;
             case 41 -> CONFIG_TRAIL;
+            case 42 -> CONFIG_PROTECTION;
+            case 43 -> CONFIG_REVIEW;
             case 130 -> QUOTA;
             default -> throw new Malformed("no keyspace has code " + code);
         };

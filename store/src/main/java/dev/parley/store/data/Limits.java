@@ -125,6 +125,21 @@ public final class Limits {
     /** Roll-outs of one path that were taken back since its stable value changed. */
     public static final int TAKEN_BACK_MAX = 32;
 
+    /** The limit applies to protections and to freezes separately. */
+    public static final int PROTECTIONS_MAX = 100;
+
+    public static final int APPROVALS_REQUIRED_MAX = 5;
+
+    /** A review can need more approvals than any one protection requires, because protections may name different roles. */
+    public static final int APPROVALS_PER_REVIEW_MAX = 16;
+
+    public static final int REVIEWS_OPEN_MAX = 100;
+    public static final int REVIEWS_OPEN_PER_AUTHOR_MAX = 20;
+    public static final int REVIEWS_KEPT_MAX = 200;
+
+    /** The history stores the reason for an emergency with every changed path. */
+    public static final int EMERGENCY_CHARS_MAX = 500;
+
     /** Leases in one {@link LeaderCommand.CheckpointLeases}. */
     public static final int LEASES_PER_CHECKPOINT_MAX = 10_000;
 

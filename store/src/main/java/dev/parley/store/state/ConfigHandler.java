@@ -8,6 +8,7 @@ import dev.parley.store.command.ConfigCommand.Propose;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
+import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
@@ -18,6 +19,7 @@ import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.ApplicationSchemas;
+import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
@@ -40,7 +42,7 @@ final class ConfigHandler {
     private static final Outcome ACKNOWLEDGED = new Outcome.Acknowledged();
 
     /** Precedes every revision, so that a proposal without a check is refused if it needs one. */
-    private static final long NEVER_CHECKED = -1;
+    static final long NEVER_CHECKED = -1;
 
     private ConfigHandler() {}
 
@@ -59,12 +61,22 @@ final class ConfigHandler {
                         checked.proposal(),
                         checked.plan(),
                         checked.unchanged(),
-                        checked.checkedRevision());
+                        checked.checkedRevision(),
+                        emergencyClearance(submission));
             case CastVote vote -> vote(run, vote);
             case ConfigCommand.AbortProposal abort -> abort(run, abort);
-            case ConfigCommand.PutSchema put -> SchemaHandler.put(run, submission.author(), put, precondition);
+            case ConfigCommand.PutSchema put ->
+                ProtectionHandler.changeSchema(
+                        run,
+                        submission,
+                        put.prefix(),
+                        () -> SchemaHandler.put(run, submission.author(), put, precondition));
             case ConfigCommand.DeleteSchema delete ->
-                SchemaHandler.delete(run, submission.author(), delete, precondition);
+                ProtectionHandler.changeSchema(
+                        run,
+                        submission,
+                        delete.prefix(),
+                        () -> SchemaHandler.delete(run, submission.author(), delete, precondition));
             case ConfigCommand.ReportConfig report -> ConfigAckHandler.report(run, submission.author(), report);
         };
     }
@@ -76,16 +88,22 @@ final class ConfigHandler {
             Propose propose,
             Optional<RolloutPlan> plan,
             Optional<UnchangedSince> unchanged) {
-        return propose(run, submission, propose, plan, unchanged, NEVER_CHECKED);
+        return propose(run, submission, propose, plan, unchanged, NEVER_CHECKED, emergencyClearance(submission));
     }
 
-    private static Outcome propose(
+    private static Optional<Clearance> emergencyClearance(Submission submission) {
+        return ProtectionHandler.emergencyOf(submission)
+                .map(emergency -> Clearance.ofEmergency(submission.author(), emergency));
+    }
+
+    static Outcome propose(
             BatchContext run,
             Submission submission,
             Propose propose,
             Optional<RolloutPlan> plan,
             Optional<UnchangedSince> unchanged,
-            long checkedRevision) {
+            long checkedRevision,
+            Optional<Clearance> clearance) {
         List<String> voters =
                 Members.all(run.map()).stream().map(Members.Member::node).toList();
         int required = propose.quorum().of(voters.size());
@@ -95,7 +113,7 @@ final class ConfigHandler {
         ConfigProposal proposal = new ConfigProposal(
                 run.nextRevision(),
                 run.node(),
-                submission.author(),
+                clearance.map(Clearance::author).orElse(submission.author()),
                 propose.comment(),
                 run.atMillis(),
                 propose.timeoutMillis(),
@@ -108,7 +126,8 @@ final class ConfigHandler {
                 List.of(),
                 new Verdict.Pending(),
                 plan,
-                unchanged);
+                unchanged,
+                clearance);
         Optional<Outcome> refusal = refusal(run, proposal)
                 .or(() -> roomRefusal(run))
                 .or(() -> outdatedCheck(run, proposal, checkedRevision));
@@ -117,6 +136,7 @@ final class ConfigHandler {
         }
         List<Change> changes = new ArrayList<>(List.of(changeOf(proposal)));
         forgetOldest(run, changes);
+        changes.addAll(ReviewHandler.proposed(run, proposal));
         ConfigProposals.put(run.map(), proposal, run.nextRevision());
         ConfigRevisions.commit(run, submission.author(), changes);
         count(run, proposal.with(new Vote(run.node(), true, "")));
@@ -252,6 +272,12 @@ final class ConfigHandler {
         ConfigProposal ended = proposal.ended(verdict);
         List<Change> changes = new ArrayList<>(written);
         changes.add(changeOf(ended));
+        if (verdict instanceof Verdict.Committed) {
+            changes.addAll(ReviewHandler.committed(run, proposal));
+            proposal.clearance()
+                    .flatMap(Clearance::emergency)
+                    .ifPresent(emergency -> ProtectionEvents.emergency(run, emergency, proposal.paths()));
+        }
         ConfigProposals.put(run.map(), ended, run.nextRevision());
         ConfigRevisions.commit(run, proposal.author(), changes);
     }
@@ -263,6 +289,7 @@ final class ConfigHandler {
     // -- conditions -----------------------------------------------------------------------------------------------
 
     private static Optional<Outcome> refusal(BatchContext run, ConfigProposal proposal) {
-        return ConfigConditions.of(proposal).refusal(run.map(), run.revision());
+        return ProtectionCheck.refusal(run.map(), run.revision(), proposal)
+                .or(() -> ConfigConditions.of(proposal).refusal(run.map(), run.revision()));
     }
 }

@@ -7,6 +7,7 @@ import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
+import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -24,6 +25,7 @@ import dev.parley.store.rollout.PathTrail.Step;
 import dev.parley.store.rollout.QueryVerdict;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.rollout.TrialSession;
+import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterEvents.Field;
 import dev.parley.store.view.ConfigEntry;
@@ -54,7 +56,7 @@ final class RolloutHandler {
         return switch (command) {
             case RolloutCommand.ProposeRollout(ConfigCommand.Propose proposal, RolloutPlan plan) ->
                 ConfigHandler.propose(run, submission, proposal, Optional.of(plan), Optional.empty());
-            case RolloutCommand.SteerRollout steer -> steer(run, steer);
+            case RolloutCommand.SteerRollout steer -> steer(run, steer, ProtectionHandler.emergencyOf(submission));
             case RolloutCommand.NoteReaders note -> RolloutReports.note(run, note);
             case RolloutCommand.NoteSessions note -> TrialHandler.note(run, note);
             case RolloutCommand.ReportTrial report -> TrialHandler.report(run, report);
@@ -97,7 +99,8 @@ final class RolloutHandler {
                         0,
                         "",
                         run.atMillis(),
-                        revision)
+                        revision,
+                        proposal.clearance())
                 .withStage(new Begun(revision, run.atMillis()), ClusterClock.ageMillis(run.map(), run.atMillis()));
         written.addAll(put(run, rollout));
         Rollouts.putUnderWay(run.map(), Stream.concat(Rollouts.underWay(run.map()).stream(), Stream.of(rollout.id())));
@@ -171,7 +174,8 @@ final class RolloutHandler {
 
     // -- how it goes on -------------------------------------------------------------------------------------------
 
-    private static Outcome steer(BatchContext run, RolloutCommand.SteerRollout steer) {
+    private static Outcome steer(
+            BatchContext run, RolloutCommand.SteerRollout steer, Optional<Clearance.Emergency> emergency) {
         Optional<Rollout> found = Rollouts.find(run.map(), steer.rollout());
         if (found.isEmpty()) {
             return new Outcome.RolloutUnknown(steer.rollout());
@@ -179,6 +183,15 @@ final class RolloutHandler {
         Rollout rollout = found.get();
         if (!rollout.isUnderWay()) {
             return new Outcome.Superseded("roll-out " + rollout.id() + " has ended already");
+        }
+        if (emergency.isPresent()) {
+            rollout = rollout.with(emergency.get());
+            ProtectionEvents.emergency(run, emergency.get(), rollout.paths());
+        } else {
+            Optional<Outcome> refusal = protectionRefusal(run, rollout, steer.wish());
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
         }
         switch (steer.wish()) {
             case PAUSE -> pause(run, rollout, steer.reason());
@@ -189,7 +202,19 @@ final class RolloutHandler {
         return new Outcome.Acknowledged();
     }
 
-    private static void pause(BatchContext run, Rollout rollout, String reason) {
+    private static Optional<Outcome> protectionRefusal(BatchContext run, Rollout rollout, RolloutCommand.Wish wish) {
+        ProtectionCheck check = ProtectionCheck.ofPaths(run.map(), run.revision(), rollout.paths());
+        return switch (wish) {
+            case PAUSE, ABORT -> Optional.empty();
+            case CONTINUE -> check.freezeRefusal().or(() -> check.rolloutRefusal(rollout));
+            case FINISH ->
+                check.freezeRefusal()
+                        .or(() -> check.rolloutRefusal(rollout))
+                        .or(() -> check.planRefusal(Optional.empty()));
+        };
+    }
+
+    static void pause(BatchContext run, Rollout rollout, String reason) {
         if (rollout.state() == State.RUNNING) {
             long left = Math.max(0, rollout.due() - ClusterClock.ageMillis(run.map(), run.atMillis()));
             change(run, "rollout_paused", rollout.in(State.PAUSED, left, reason, run.atMillis(), run.nextRevision()));

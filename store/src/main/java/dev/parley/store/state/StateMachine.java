@@ -6,6 +6,7 @@ import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.Command.SystemCommand;
 import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.EmergencyOverride;
 import dev.parley.store.command.EtcdFirstRevision;
 import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.EtcdTransaction;
@@ -20,7 +21,9 @@ import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.PlacementCommand;
 import dev.parley.store.command.ProcessCommand;
+import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.QuotaCommand;
+import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.Submission.Fence;
@@ -179,6 +182,10 @@ public final class StateMachine {
             case LockCommand lock -> LockHandler.decide(run, author, lock);
             case ConfigCommand config -> ConfigHandler.decide(run, submission, config, precondition);
             case RolloutCommand rollout -> RolloutHandler.decide(run, submission, rollout);
+            case ProtectionCommand protection -> ProtectionHandler.decide(run, author, protection);
+            case ReviewCommand review -> ReviewHandler.decide(run, submission, review);
+            // The handlers find the emergency in the submission.
+            case EmergencyOverride override -> decide(run, submission, override.command(), precondition);
             case ProcessCommand process -> ProcessHandler.decide(run, submission, process, precondition);
             case AccessCommand access -> AccessHandler.decide(run, submission, access, precondition);
             case HookCommand hook -> HookHandler.decide(run, author, hook, precondition);

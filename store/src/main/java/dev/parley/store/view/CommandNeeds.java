@@ -8,6 +8,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.EmergencyOverride;
 import dev.parley.store.command.EtcdFirstRevision;
 import dev.parley.store.command.EtcdGrantLease;
 import dev.parley.store.command.EtcdTransaction;
@@ -17,7 +18,9 @@ import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LedgerCommand;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.ProcessCommand;
+import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.QuotaCommand;
+import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -58,6 +61,14 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case LockCommand lock -> of(lock);
             case ConfigCommand config -> of(config);
             case RolloutCommand rollout -> of(rollout);
+            case ProtectionCommand protection ->
+                protection.selection().scopes().stream()
+                        .map(scope -> Need.of(Verb.MANAGE, AccessKind.CONFIG, scope.enclosingRange()))
+                        .toList();
+            case ReviewCommand.OpenReview open -> ofChecked(open.change());
+            case ReviewCommand.ApproveReview approve -> ofReview(approve.review());
+            case ReviewCommand.RejectReview reject -> ofReview(reject.review());
+            case EmergencyOverride override -> ofEmergency(of(override.command()));
             case ProcessCommand process -> of(process);
             // A hook is told of the whole cluster, so whoever makes one must be allowed to read that.
             case HookCommand.PutHook put ->
@@ -267,6 +278,25 @@ public record CommandNeeds(MapView view, long revision, String user) {
             // Reading any one path of the roll-out is enough, which the request's handler checks.
             case RolloutCommand.ReportTrial report -> List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
         };
+    }
+
+    /** Authors can withdraw their reviews even after losing the permission to write the paths. */
+    private List<Need> ofReview(long id) {
+        return Reviews.find(view, revision, id)
+                .filter(review -> !review.author().equals(user))
+                .map(review -> write(Reviews.change(view, revision, review).proposal().paths().stream()))
+                .orElse(List.of());
+    }
+
+    /** An emergency needs the permission to manage everything that the command writes. */
+    private static List<Need> ofEmergency(List<Need> ordinary) {
+        List<Need> needs = new ArrayList<>(ordinary);
+        for (Need need : ordinary) {
+            if (need instanceof Need.Of of && of.verb() == Verb.WRITE) {
+                needs.add(Need.of(Verb.MANAGE, of.kind(), of.range()));
+            }
+        }
+        return needs;
     }
 
     private static Need ofSchema(Key prefix) {

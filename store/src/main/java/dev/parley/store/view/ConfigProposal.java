@@ -57,12 +57,16 @@ public record ConfigProposal(
         List<Vote> votes,
         Verdict verdict,
         Optional<RolloutPlan> plan,
-        Optional<UnchangedSince> unchanged) {
+        Optional<UnchangedSince> unchanged,
+        Optional<Clearance> clearance) {
     /**
      * The stored kind of verdict for a pending proposal that is followed by its {@link #unchanged}. The optional plan already takes the end
      * of the format, and proposals without the condition must keep their bytes.
      */
     private static final int PENDING_IF_UNCHANGED = 6;
+
+    /** Announces a {@link #clearance}, which the kind of the verdict then follows. */
+    private static final int CLEARANCE = 7;
 
     /** @param reason of a nack; empty otherwise */
     public record Vote(String node, boolean ack, String reason) {}
@@ -87,6 +91,10 @@ public record ConfigProposal(
         fences = List.copyOf(fences);
         voters = List.copyOf(voters);
         votes = List.copyOf(votes);
+    }
+
+    public List<Key> paths() {
+        return changes.stream().map(ConfigChange::path).toList();
     }
 
     public boolean isPending() {
@@ -120,9 +128,8 @@ public record ConfigProposal(
 
     /** The values are in {@link Keyspace#CONFIG}, or nowhere. */
     public ConfigProposal ended(Verdict end) {
-        List<ConfigChange> paths = changes.stream()
-                .map(change -> new ConfigChange(change.path(), change.json().map(json -> Bytes.EMPTY)))
-                .toList();
+        List<ConfigChange> paths =
+                changes.stream().map(ConfigChange::withoutValue).toList();
         return copy(paths, votes, end);
     }
 
@@ -143,7 +150,8 @@ public record ConfigProposal(
                 otherVotes,
                 otherVerdict,
                 plan,
-                otherVerdict instanceof Verdict.Pending ? unchanged : Optional.empty());
+                otherVerdict instanceof Verdict.Pending ? unchanged : Optional.empty(),
+                clearance);
     }
 
     Bytes encode() {
@@ -157,6 +165,7 @@ public record ConfigProposal(
         out.i64(schemaRevision).i32(required).i32(voters.size());
         voters.forEach(out::text);
         writeVotes(out, votes);
+        clearance.ifPresent(present -> present.writeTo(out.u8(CLEARANCE)));
         switch (verdict) {
             case Verdict.Pending pending ->
                 unchanged.ifPresentOrElse(
@@ -186,6 +195,11 @@ public record ConfigProposal(
         List<String> voters = in.list(Limits.MEMBERS_MAX, in::text);
         List<Vote> votes = readVotes(in);
         int kind = in.u8();
+        Optional<Clearance> clearance = Optional.empty();
+        if (kind == CLEARANCE) {
+            clearance = Optional.of(Clearance.read(in));
+            kind = in.u8();
+        }
         Verdict verdict = readVerdict(kind, in);
         Optional<UnchangedSince> unchanged =
                 kind == PENDING_IF_UNCHANGED ? Optional.of(UnchangedSince.read(in)) : Optional.empty();
@@ -206,7 +220,8 @@ public record ConfigProposal(
                 votes,
                 verdict,
                 plan,
-                unchanged);
+                unchanged,
+                clearance);
     }
 
     private static Verdict readVerdict(int kind, BinaryReader in) {

@@ -13,6 +13,7 @@ import dev.parley.store.rollout.PathTrail.Step;
 import dev.parley.store.rollout.RolloutPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -46,7 +47,8 @@ public record Rollout(
         long due,
         String reason,
         long changedMillis,
-        long revision) {
+        long revision,
+        Optional<Clearance> clearance) {
 
     /** @param atMillis agreed time */
     public record Begun(long revision, long atMillis) {}
@@ -118,12 +120,45 @@ public record Rollout(
         more.add(next);
         long end = atAge + plan.stages().get(begun.size()).length().toMillis();
         return new Rollout(
-                id, paths, plan, node, author, comment, more, state, end, reason, changedMillis, next.revision());
+                id,
+                paths,
+                plan,
+                node,
+                author,
+                comment,
+                more,
+                state,
+                end,
+                reason,
+                changedMillis,
+                next.revision(),
+                clearance);
     }
 
     /** @param newDue as {@link #due} says */
     public Rollout in(State next, long newDue, String why, long atMillis, long atRevision) {
-        return new Rollout(id, paths, plan, node, author, comment, begun, next, newDue, why, atMillis, atRevision);
+        return new Rollout(
+                id, paths, plan, node, author, comment, begun, next, newDue, why, atMillis, atRevision, clearance);
+    }
+
+    public Rollout with(Clearance.Emergency emergency) {
+        Clearance extended = clearance
+                .map(former -> former.with(emergency))
+                .orElseGet(() -> Clearance.ofEmergency(author, emergency));
+        return new Rollout(
+                id,
+                paths,
+                plan,
+                node,
+                author,
+                comment,
+                begun,
+                state,
+                due,
+                reason,
+                changedMillis,
+                revision,
+                Optional.of(extended));
     }
 
     public Rollout withoutReason() {
@@ -136,7 +171,9 @@ public record Rollout(
         plan.writeTo(out);
         out.text(node).text(author).text(comment).i32(begun.size());
         begun.forEach(stage -> out.i64(stage.revision()).i64(stage.atMillis()));
-        return out.u8(state.code).i64(due).text(reason).i64(changedMillis).toBytes();
+        out.u8(state.code).i64(due).text(reason).i64(changedMillis);
+        clearance.ifPresent(present -> present.writeTo(out));
+        return out.toBytes();
     }
 
     /** @throws Malformed when the version is none of {@link Keyspace#CONFIG_ROLLOUT} */
@@ -154,6 +191,7 @@ public record Rollout(
                 in.i64(),
                 in.text(),
                 in.i64(),
-                version.modRevision());
+                version.modRevision(),
+                in.isAtEnd() ? Optional.empty() : Optional.of(Clearance.read(in)));
     }
 }

@@ -102,7 +102,8 @@ final class ConfigArchiveTest {
         List<Integer> cells = new ArrayList<>();
         for (long revision = 1; revision <= 200; revision++) {
             Key path = Key.of(revision <= 3 ? "rare" : "busy");
-            var write = new ConfigHistoryItem.Write(path, new Version.Tombstone(revision), 0, "", Optional.empty());
+            var write = new ConfigHistoryItem.Write(
+                    path, new Version.Tombstone(revision), 0, "", Optional.empty(), Optional.empty());
             ConfigArchive.open(script.map, retention, 0).add(List.of(write));
             cells.add(script.map.cellNames().size());
         }

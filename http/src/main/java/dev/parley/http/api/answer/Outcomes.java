@@ -90,6 +90,7 @@ public final class Outcomes {
                 Answer.json(200, Compaction.answer(compacted.revision())).revision(revision);
             case Outcome.Restored part -> throw new IllegalStateException("a part of a restore is no answer");
             case Outcome.Proposed proposed -> throw new IllegalStateException("a proposal is no answer");
+            case Outcome.ReviewStored stored -> Answer.of(204).revision(revision);
             case Outcome.SchemaStored stored ->
                 ConfigAnswers.schemaStored(stored, (ConfigCommand.PutSchema) asked.unconditional());
             case Outcome.HookStored stored -> HookAnswers.stored(stored, (HookCommand.PutHook) asked.unconditional());
@@ -256,6 +257,7 @@ public final class Outcomes {
                 Problem.of(
                         ProblemType.NO_SUCH_ROLLOUT,
                         "Roll-out " + rollout + " does not exist, or its record is no longer kept.");
+            case Outcome.ProtectionRefused protection -> ProtectionAnswers.problem(protection, asked);
             case Outcome.ProcessRefused process -> ProcessAnswers.problem(process);
             case Outcome.HookUnknown(String id) -> Problem.of(ProblemType.NO_SUCH_HOOK, "There is no hook " + id + ".");
             case Outcome.QuotaUnknown(var prefix) -> QuotaAnswers.unknown(prefix);

@@ -36,6 +36,7 @@ import dev.parley.store.view.ConfigProposal.Verdict;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -61,6 +62,23 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
     /** @throws Problem when the change was not, or may not have been, committed */
     Agreed agree(ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
         long start = nanos.getAsLong();
+        validate(request, change);
+        long deadline = start + change.timeout().toNanos();
+        ConfigProposer.Proposed proposed = propose(request, change, start, attempt -> {
+            if (attempt > 0) {
+                requireValid(request.caller(), change);
+            }
+            return applications.admit(
+                    request,
+                    change,
+                    deadline,
+                    command -> headers.part(EmergencyParameter.apply(request, command), request, content, attempt));
+        });
+        return requireCommitted(request, change, proposed);
+    }
+
+    /** Checks the caller's permissions and the individual values of a new change. */
+    void validate(ApiRequest request, ConfigProposer.Request change) {
         requireRights(request.caller(), Verb.WRITE, change);
         UnsealGuard.check(request, change.changes(), change.timeout());
         if (change.changes().stream().flatMap(wanted -> wanted.json().stream()).anyMatch(SealedText::occursIn)) {
@@ -70,7 +88,12 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
                     .close();
         }
         requireValid(request.caller(), change);
-        ConfigProposer.Proposed proposed = propose(request, headers, content, change, start);
+        ApplicationSchemas.redefinedBy(change.changes())
+                .forEach(application -> request.caller().require(CommandNeeds.ofApplicationSchema(application)));
+    }
+
+    static Agreed requireCommitted(
+            ApiRequest request, ConfigProposer.Request change, ConfigProposer.Proposed proposed) {
         if (proposed.agreement() instanceof Agreement.Committed committed) {
             return new Agreed(committed, proposed.replayed());
         }
@@ -79,16 +102,12 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
     }
 
     /** Proposes the change again whenever another change has overtaken its check. Such a refusal is final, so no attempt applies twice. */
-    private ConfigProposer.Proposed propose(
-            ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change, long start) {
-        ApplicationSchemas.redefinedBy(change.changes())
-                .forEach(application -> request.caller().require(CommandNeeds.ofApplicationSchema(application)));
+    ConfigProposer.Proposed propose(
+            ApiRequest request, ConfigProposer.Request change, long start, LongFunction<Submission> checkedAttempt) {
         long deadline = start + change.timeout().toNanos();
         for (long attempt = 0; ; attempt++) {
-            long part = attempt;
-            Submission submission = applications.admit(
-                    request, change, deadline, command -> headers.part(command, request, content, part));
-            ConfigProposer.Proposed proposed = proposer.on(request.replica()).propose(submission, change, start);
+            ConfigProposer.Proposed proposed =
+                    proposer.on(request.replica()).propose(checkedAttempt.apply(attempt), change, start);
             if (!proposed.needsNewCheck()) {
                 return proposed;
             }
@@ -96,7 +115,6 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
                 throw Problem.of(
                         ProblemType.TIMED_OUT, "Other changes of the same applications kept overtaking this change.");
             }
-            requireValid(request.caller(), change);
         }
     }
 
@@ -137,7 +155,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
         return layer -> caller.may(HistoryRedactor.toOpen(layer));
     }
 
-    private void requireValid(Caller caller, ConfigProposer.Request change) {
+    void requireValid(Caller caller, ConfigProposer.Request change) {
         List<Fault> faults = proposer.check(change.changes(), mayOpen(caller));
         if (!faults.isEmpty()) {
             throw rejected(faults);

@@ -51,6 +51,7 @@ final class ConfigHistoryPage {
                 case ConfigHistoryItem.Write write -> write(write);
                 case ConfigHistoryItem.RolloutStep step -> write(step);
             }
+            item.clearance().ifPresent(clearance -> ReviewJson.clearance(json, clearance));
             json.end();
         }
         written += items.size();
@@ -79,6 +80,7 @@ final class ConfigHistoryPage {
         textUnlessEmpty("reason", step.reason());
         step.value().ifPresent(value -> writeValue(step, value));
         json.name("at").text(Times.format(step.atMillis()));
+        step.clearance().ifPresent(clearance -> textUnlessEmpty("author", clearance.author()));
     }
 
     private void writeValue(ConfigHistoryItem item, Bytes value) {

@@ -34,6 +34,7 @@ import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
 import io.javalin.http.Context;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,13 +117,23 @@ public final class ConfigReleaseResource implements Resource {
         static Rollback of(JsonObject body) {
             body.only(List.of("path", "prefix", "revision", "comment"));
             if (body.has("path") == body.has("prefix")) {
-                throw Problem.field("/path", "Exactly one of path and prefix must be given.");
+                throw Problem.field(body.pointer("path"), "Exactly one of path and prefix must be given.");
             }
             KeyRange range = body.has("path")
-                    ? KeyRange.single(PathKeys.ofField("/path", body.requiredText("path")))
-                    : KeyRange.prefix(PathKeys.prefixOfField("/prefix", body.requiredText("prefix")));
+                    ? KeyRange.single(PathKeys.ofField(body.pointer("path"), body.requiredText("path")))
+                    : KeyRange.prefix(PathKeys.prefixOfField(body.pointer("prefix"), body.requiredText("prefix")));
             long revision = body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision"));
             return new Rollback(range, revision, ReleaseBody.comment(body));
+        }
+    }
+
+    /** Computes the changes of a rollback that is part of another request's body. */
+    static List<ConfigChange> rollbackChanges(ApiRequest request, JsonObject rollback, Duration timeout) {
+        Rollback back = Rollback.of(rollback.only(List.of("path", "prefix", "revision")));
+        request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, back.range()));
+        request.caller().require(Need.of(Verb.READ, AccessKind.CONFIG, back.range()));
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+            return differences(request.caller(), read, back.range(), back.revision());
         }
     }
 

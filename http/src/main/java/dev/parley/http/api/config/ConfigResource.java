@@ -46,7 +46,8 @@ import java.util.stream.Stream;
 
 /** {@code /v1/config/<path>}: one entry of the configuration, changed by agreement of the members. */
 public final class ConfigResource implements Resource {
-    static final List<String> WRITE_PARAMETERS = List.of("quorum", "applied", "timeout", UnsealGuard.PARAMETER);
+    static final List<String> WRITE_PARAMETERS =
+            List.of("quorum", "applied", "timeout", UnsealGuard.PARAMETER, EmergencyParameter.NAME);
     static final int COMMENT_CHARS_MAX = 1_000;
 
     private static final List<String> READ_PARAMETERS = Stream.concat(
@@ -55,7 +56,7 @@ public final class ConfigResource implements Resource {
 
     /** Of one path; several have their comment in the body. */
     private static final List<String> PATH_PARAMETERS =
-            List.of("quorum", "applied", "timeout", "comment", UnsealGuard.PARAMETER);
+            List.of("quorum", "applied", "timeout", "comment", UnsealGuard.PARAMETER, EmergencyParameter.NAME);
 
     private final ConfigChanges changes;
     private final LongPoll longPoll;

@@ -91,7 +91,8 @@ public final class ConfigRolloutResource implements Resource {
 
     private Answer begin(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(List.of("quorum", "timeout", ConfigChanges.DRY_RUN, UnsealGuard.PARAMETER));
+        Params params = request.params(
+                List.of("quorum", "timeout", ConfigChanges.DRY_RUN, UnsealGuard.PARAMETER, EmergencyParameter.NAME));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
@@ -99,7 +100,9 @@ public final class ConfigRolloutResource implements Resource {
             return new Begin(ReleaseBody.read(request, body), RolloutBody.plan(body));
         });
         var change = begin.release().proposal(request, params, Optional.of(begin.plan()));
-        begin.plan().healthQuery().ifPresent(query -> requirePassing(request, companions, change, query));
+        begin.plan()
+                .healthQuery()
+                .ifPresent(query -> requirePassing(healthQueries, request, companions, change, query));
         if (params.flag(ConfigChanges.DRY_RUN)) {
             return agreements.dryRun(request, change);
         }
@@ -114,7 +117,12 @@ public final class ConfigRolloutResource implements Resource {
     }
 
     /** A query reveals metrics, so it needs the permission to write even in a dry run. */
-    private void requirePassing(ApiRequest request, WriteHeaders headers, ConfigProposer.Request change, String query) {
+    static void requirePassing(
+            HealthQueries healthQueries,
+            ApiRequest request,
+            WriteHeaders headers,
+            ConfigProposer.Request change,
+            String query) {
         change.changes()
                 .forEach(wanted -> request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, wanted.path())));
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
@@ -148,11 +156,16 @@ public final class ConfigRolloutResource implements Resource {
     private Answer steer(Context ctx, Wish wish) {
         ApiRequest request = ApiRequest.of(ctx);
         String id = ctx.pathParam("id");
-        Params params = request.params(List.of("comment", "timeout"));
+        boolean advances = wish == Wish.CONTINUE || wish == Wish.FINISH;
+        Params params = request.params(
+                advances ? List.of("comment", "timeout", EmergencyParameter.NAME) : List.of("comment", "timeout"));
         SteerRollout steer =
                 new SteerRollout(Numbers.parse(id).orElse(Numbers.MAX), wish, ConfigResource.comment(params));
         WriteHeaders companions = WriteHeaders.of(request);
-        Result result = request.replica().submit(companions.submission(steer, request, Bytes.EMPTY), params.timeout());
+        Result result = request.replica()
+                .submit(
+                        companions.submission(EmergencyParameter.apply(request, steer), request, Bytes.EMPTY),
+                        params.timeout());
         if (result instanceof Result.Decided(Outcome.Denied denied, long at)) {
             try (OpenRead read = newest(request, at, params)) {
                 find(

@@ -126,7 +126,7 @@ public final class ConfigSchemaResource implements Resource {
     private Answer put(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Key prefix = PathKeys.ofPath(ctx.pathParam("prefix"));
-        Params params = request.params(List.of("force", "timeout"));
+        Params params = request.params(List.of("force", "timeout", EmergencyParameter.NAME));
         boolean force = params.flag("force");
         long deadline = nanos.getAsLong() + params.timeout().toNanos();
         Conditions conditions = Conditions.of(request);
@@ -143,7 +143,8 @@ public final class ConfigSchemaResource implements Resource {
         for (long attempt = 0; ; attempt++) {
             Duration left = Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
             long judged = force ? 0 : judge(request, prefix, schema, left);
-            Command command = conditions.before(new ConfigCommand.PutSchema(prefix, schema, judged));
+            Command command = EmergencyParameter.apply(
+                    request, conditions.before(new ConfigCommand.PutSchema(prefix, schema, judged)));
             Result result = request.replica().submit(companions.part(command, request, content, attempt), left);
             boolean again = Outcomes.first(result) instanceof Result.Decided(Outcome.Superseded changed, long at)
                     && deadline - nanos.getAsLong() > 0;
@@ -203,8 +204,10 @@ public final class ConfigSchemaResource implements Resource {
     private Answer delete(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Key prefix = PathKeys.ofPath(ctx.pathParam("prefix"));
-        Duration timeout = request.onlyTimeout();
-        Command command = Conditions.of(request).before(new ConfigCommand.DeleteSchema(prefix));
+        Duration timeout =
+                request.params(List.of("timeout", EmergencyParameter.NAME)).timeout();
+        Command command = EmergencyParameter.apply(
+                request, Conditions.of(request).before(new ConfigCommand.DeleteSchema(prefix)));
         WriteHeaders companions = WriteHeaders.of(request);
         return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
     }

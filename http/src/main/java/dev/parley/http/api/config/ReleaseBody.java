@@ -30,6 +30,11 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
         List<ConfigChange> changes = body.objects("changes", Limits.CHANGES_PER_PROPOSAL_MAX).stream()
                 .map(ReleaseBody::change)
                 .toList();
+        return read(request, body, changes);
+    }
+
+    /** Reads the other fields for changes that the server has worked out. */
+    static ReleaseBody read(Request request, JsonObject body, List<ConfigChange> changes) {
         check(request, changes);
         Optional<UnchangedSince> unchanged =
                 body.has("unchanged") ? Optional.of(unchanged(body.object("unchanged"))) : Optional.empty();

@@ -13,6 +13,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.QueryResult;
+import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.rollout.RolloutPlan.Stage;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
 import dev.parley.store.storage.StateView;
@@ -33,7 +34,7 @@ import java.util.Optional;
 /** Writes roll-outs as JSON. */
 final class RolloutJson {
     /** New values are bounded by the size of a release, but the values that they replace are not. */
-    private static final int PREVIOUS_BYTES_MAX = 4 << 20;
+    static final int PREVIOUS_BYTES_MAX = 4 << 20;
 
     private RolloutJson() {}
 
@@ -59,15 +60,7 @@ final class RolloutJson {
         if (rollout.isUnderWay()) {
             json.name("stage_left").text(Durations.format(left(view, rollout)));
         }
-        json.name("stages").array();
-        for (int i = 0; i < rollout.plan().stages().size(); i++) {
-            stage(json, rollout, i);
-        }
-        json.endArray();
-        json.name("stop_when").object();
-        threshold(json.name("rejected"), rollout.plan().rejected());
-        threshold(json.name("silent"), rollout.plan().silent());
-        json.end();
+        plan(json, rollout.plan(), rollout.begun());
         rollout.plan()
                 .healthQuery()
                 .ifPresent(query ->
@@ -86,6 +79,7 @@ final class RolloutJson {
         if (!rollout.comment().isEmpty()) {
             json.name("comment").text(rollout.comment());
         }
+        rollout.clearance().ifPresent(clearance -> ReviewJson.clearance(json, clearance));
         json.name("started_at").text(Times.format(rollout.begun().getFirst().atMillis()));
         json.name("changed_at").text(Times.format(rollout.changedMillis()));
         json.name("revision").number(rollout.revision());
@@ -108,17 +102,30 @@ final class RolloutJson {
         return Duration.ofSeconds(Math.ceilDiv(Math.max(0, millis), 1_000));
     }
 
-    private static void stage(JsonWriter json, Rollout rollout, int index) {
-        Stage stage = rollout.plan().stages().get(index);
+    /** Writes the stages and the thresholds into an object that has begun. */
+    static void plan(JsonWriter json, RolloutPlan plan, List<Rollout.Begun> begun) {
+        json.name("stages").array();
+        for (int i = 0; i < plan.stages().size(); i++) {
+            stage(json, plan, begun, i);
+        }
+        json.endArray();
+        json.name("stop_when").object();
+        threshold(json.name("rejected"), plan.rejected());
+        threshold(json.name("silent"), plan.silent());
+        json.end();
+    }
+
+    private static void stage(JsonWriter json, RolloutPlan plan, List<Rollout.Begun> begun, int index) {
+        Stage stage = plan.stages().get(index);
         json.object().name("percent").number(stage.audience().percent());
         List<String> labels = stage.audience().labels();
         if (!labels.isEmpty()) {
             json.name("labels").text(String.join(",", labels));
         }
         json.name("for").text(Durations.format(stage.length()));
-        if (index < rollout.begun().size()) {
-            json.name("revision").number(rollout.begun().get(index).revision());
-            json.name("at").text(Times.format(rollout.begun().get(index).atMillis()));
+        if (index < begun.size()) {
+            json.name("revision").number(begun.get(index).revision());
+            json.name("at").text(Times.format(begun.get(index).atMillis()));
         }
         json.end();
     }

@@ -44,6 +44,10 @@ final class RightsMatrixTest {
             Map.entry("GET /v1/config-diff", "prefix=app/&from=0"),
             Map.entry("GET /v1/config-history", "prefix=app/"),
             Map.entry("GET /v1/config-watch", "prefix=app/"),
+            Map.entry("PUT /v1/config-protections", "prefix=app/prod/"),
+            Map.entry("DELETE /v1/config-protections", "prefix=app/prod/"),
+            Map.entry("PUT /v1/config-freezes", "prefix=app/prod/"),
+            Map.entry("DELETE /v1/config-freezes", "prefix=app/prod/"),
             Map.entry("GET /v1/proof", "revision=1"),
             Map.entry("GET /v1/proof/consistency", "from=0&to=1"),
             Map.entry("GET /v1/access/check", "permission=read%20key%20a"));
@@ -61,6 +65,7 @@ final class RightsMatrixTest {
             Map.entry("POST /v1/config-acks", "{'client':'b','prefix':'app/','revision':1,'status':'applied'}"),
             Map.entry("POST /v1/config-trials", "{'rollout':<rollout>,'client':'b','session':'s','status':'rejected'}"),
             Map.entry("POST /v1/config-releases", "{'changes':[{'path':'app/2','value':1}]}"),
+            Map.entry("POST /v1/config-reviews", "{'changes':[{'path':'app/3','value':1}]}"),
             Map.entry("POST /v1/config-seals", "{'layer':'app/prod/','value':'x'}"),
             Map.entry("POST /v1/config-rollbacks", "{'prefix':'app/','revision':1}"),
             Map.entry("POST /v1/config-rollouts", "{'changes':[{'path':'app/2','value':2}]," + STAGES + "}"),
@@ -191,6 +196,9 @@ final class RightsMatrixTest {
                 "POST /v1/chat/rooms/app/messages {'user':'a','text':'x'}")) {
             matrix.done("app_inside", request.replace('\'', '"'));
         }
+        matrix.done("root", "PUT /v1/config-protections?prefix=app/prod/ {}");
+        matrix.done("root", "PUT /v1/config-freezes?prefix=app/prod/");
+        names.put("/v1/config-reviews/", idOf("POST /v1/config-reviews {'changes':[{'path':'app/3','value':1}]}"));
         String rollout = idOf("POST /v1/config-rollouts {'changes':[{'path':'app/1','value':2}]," + STAGES + "}");
         names.putAll(Map.of("/v1/leases/", lease, "/v1/config-rollouts/", rollout, "/v1/config-proposals/", rollout));
     }

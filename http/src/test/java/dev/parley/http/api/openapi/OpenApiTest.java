@@ -68,6 +68,15 @@ class OpenApiTest {
             "DELETE /v1/members/<id>",
             "no-such-member");
 
+    /** The examples are sent without access control. ProtectedConfigTest compares these operations' answers with the description. */
+    private static final Map<String, String> REFUSED_WITHOUT_USERS = Map.of(
+            "PUT /v1/config-protections", "not-enforced",
+            "DELETE /v1/config-protections", "no-such-protection",
+            "POST /v1/config-reviews", "not-enforced",
+            "GET /v1/config-reviews/<id>", "no-such-review",
+            "POST /v1/config-reviews/<id>:approve", "no-such-review",
+            "POST /v1/config-reviews/<id>:reject", "no-such-review");
+
     /** Waits for a state on a disk, which there is not. */
     private static final String NEEDS_DISK = "GET /v1/backup";
 
@@ -250,7 +259,7 @@ class OpenApiTest {
             if (hasExample && endsByItself(operation) && !name.equals(NEEDS_DISK)) {
                 HttpReply reply = ask(name, route, described.notes(), told);
                 String refusal = reply.status() < 400 ? "" : reply.problem();
-                if (!refusal.equals(REFUSED.getOrDefault(name, ""))) {
+                if (!refusal.equals(REFUSED.getOrDefault(name, REFUSED_WITHOUT_USERS.getOrDefault(name, "")))) {
                     wrong.put(name, refusal + " in " + reply.body());
                 }
             }

@@ -1,0 +1,31 @@
+package dev.parley.http.api.config;
+
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.Request;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.EmergencyOverride;
+import dev.parley.store.data.Limits;
+import java.util.List;
+import java.util.Optional;
+
+/** The query parameter with which a change of the configuration overrides protections and freezes. */
+final class EmergencyParameter {
+    static final String NAME = "emergency";
+
+    private EmergencyParameter() {}
+
+    /** Wraps the command in an override if the request declares an emergency. */
+    static Command apply(Request request, Command command) {
+        Optional<String> reason = request.someParams(List.of(NAME)).text(NAME);
+        if (reason.isEmpty()) {
+            return command;
+        }
+        // A client that mistakes the parameter for a flag must not declare an emergency with emergency=false.
+        String text = reason.get();
+        if (text.isBlank() || text.matches("(?i)true|false") || text.length() > Limits.EMERGENCY_CHARS_MAX) {
+            throw Problem.parameter(
+                    NAME, "emergency must state the reason, in 1 to " + Limits.EMERGENCY_CHARS_MAX + " characters.");
+        }
+        return new EmergencyOverride(text, (Command.ClientCommand) command);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.parley.store.command;
+
+import dev.parley.store.access.UserName;
+import dev.parley.store.data.BinaryReader;
+import dev.parley.store.data.BinaryWriter;
+import dev.parley.store.data.Bounds;
+import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.Audience;
+import dev.parley.store.rollout.RolloutPlan;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * What a protection requires of a change.
+ *
+ * @param approverRoles an approver needs one of these roles; if the list is empty, every user who may write the paths can approve
+ * @param exemptUsers users whose changes need no approvals
+ * @param firstStageMin the minimum duration of a roll-out's first stage; zero if no roll-out is required
+ */
+public record ProtectionPolicy(
+        int approvals, List<String> approverRoles, List<String> exemptUsers, Duration firstStageMin) {
+    public ProtectionPolicy {
+        Bounds.within("approvals", approvals, 0, Limits.APPROVALS_REQUIRED_MAX);
+        approverRoles = Bounds.list("roles", approverRoles, Limits.LABELS_MAX);
+        approverRoles.forEach(Bounds::name);
+        exemptUsers = Bounds.list("users", exemptUsers, Limits.LABELS_MAX);
+        exemptUsers.forEach(UserName::check);
+        Bounds.within("minimum duration", firstStageMin.toMillis(), 0, Limits.STAGE_MAX.toMillis());
+    }
+
+    public boolean requiresRollout() {
+        return !firstStageMin.isZero();
+    }
+
+    /** Whether the plan tries the change on some of the clients for long enough, and stops if those clients fail. */
+    public boolean accepts(RolloutPlan plan) {
+        RolloutPlan.Stage first = plan.stages().getFirst();
+        Audience audience = first.audience();
+        return (audience.percent() < Audience.EVERYBODY || !audience.labels().isEmpty())
+                && first.length().compareTo(firstStageMin) >= 0
+                && plan.rejected().amount() > 0
+                && plan.silent().amount() > 0;
+    }
+
+    public boolean acceptsApprover(List<String> roles) {
+        return approverRoles.isEmpty() || !Collections.disjoint(approverRoles, roles);
+    }
+
+    public void writeTo(BinaryWriter out) {
+        out.u8(approvals).texts(approverRoles).texts(exemptUsers).i64(firstStageMin.toMillis());
+    }
+
+    public static ProtectionPolicy read(BinaryReader in) {
+        return new ProtectionPolicy(
+                in.u8(),
+                in.list(Limits.LABELS_MAX, in::text),
+                in.list(Limits.LABELS_MAX, in::text),
+                Duration.ofMillis(in.i64()));
+    }
+}
