@@ -12,11 +12,12 @@
 // refuses markup in strings, inline styles and other origins.
 //
 // ConsoleBrowserTest does a job on each page, and checks there that everybody can read it.
-import { fetchRaw, get, onUnauthenticated, session, write } from './lib/api.js';
+import { get, onUnauthenticated, session } from './lib/api.js';
 import { fill, h, repeat } from './lib/dom.js';
 import { openGoto } from './lib/goto.js';
 import { icon } from './lib/icons.js';
-import { ask, button, choice, failure, field, loading, menu } from './lib/parts.js';
+import { ask, button, choice, failure, loading, menu } from './lib/parts.js';
+import { askToSignIn, finishSignIn, hasJustSignedIn, signOut } from './lib/signin.js';
 
 const PAGES = [
   { name: 'overview', title: 'Overview', letter: 'o' },
@@ -33,6 +34,8 @@ const PAGES = [
 ];
 
 const BASE = new URL('.', import.meta.url).pathname;
+/** On this page the frame sends no requests, because they would open the dialog for signing in. */
+const RETURNS_FROM_ISSUER = location.pathname === `${BASE}signin`;
 const main = h('main', { id: 'main', tabindex: '-1' });
 const links = new Map(PAGES.map(({ name, title, letter }) => [name,
   h('a', { href: `${BASE}${name}`, title: `${title} (g ${letter})` }, icon(name), h('span', title))]));
@@ -54,6 +57,10 @@ function go(changes, { replace = false } = {}) {
 }
 
 async function show() {
+  if (RETURNS_FROM_ISSUER) {
+    location.reload();
+    return;
+  }
   const name = nameOf(location.pathname);
   const params = new URLSearchParams(location.search);
   if (name === current.name && current.update) {
@@ -113,37 +120,16 @@ function signIn() {
 }
 
 async function askWho() {
-  const user = h('input', { autocomplete: 'username' });
-  const password = h('input', { type: 'password', autocomplete: 'current-password' });
-  const token = h('input', { type: 'password', autocomplete: 'off' });
-  const done = await ask({
-    title: 'Sign in',
-    action: 'Sign in',
-    body: [h('p.soft', 'This cluster requires you to sign in.'), field('User', user), field('Password', password),
-      h('p.or', 'or'), field('Token', token, 'Paste a token or the contents of an access file. The browser keeps it until you close this tab.')],
-    async act() {
-      const given = token.value.trim().replace(/^(Authorization:\s*)?(Bearer\s+)?/i, '');
-      if (given) await fetchRaw('/v1/access', { headers: { Authorization: `Bearer ${given}` } });
-      session.token = given || (await tokenOf(user.value, password.value));
-    },
-  });
+  const done = await askToSignIn();
   declined = !done;
   showWho();
-  return Boolean(done);
+  return done;
 }
 
-async function tokenOf(user, password) {
-  const basic = btoa(String.fromCharCode(...new TextEncoder().encode(`${user}:${password}`)));
-  try {
-    return (await write('POST', '/v1/access/tokens', { body: { ttl: '12h' }, headers: { Authorization: `Basic ${basic}` } })).token;
-  } catch (problem) {
-    throw problem.status === 401 ? new Error('The user name or the password is wrong.') : problem;
-  }
-}
-
-function signOut() {
-  session.token = '';
-  location.reload();
+/** @returns whether a request that got 401 should be sent again */
+function afterRefusal() {
+  if (hasJustSignedIn()) return new Promise((retry) => setTimeout(retry, 2000, true));
+  return !declined && signIn();
 }
 
 const who = h('div.who');
@@ -201,7 +187,6 @@ addEventListener('keydown', (event) => {
   if (page || search) event.preventDefault();
 });
 
-onUnauthenticated(() => (declined ? false : signIn()));
 fill(document.getElementById('app'),
   h('aside.side',
     h('a.brand', { href: BASE, 'aria-label': 'Parley, overview' }, h('img', { src: `${BASE}icon.svg`, alt: '', width: 22, height: 22 }), h('span', 'Parley')),
@@ -211,6 +196,11 @@ fill(document.getElementById('app'),
       choice('Theme', [['', 'System theme', 'system'], ['light', 'Light', 'sun'], ['dark', 'Dark', 'moon']], document.documentElement.dataset.theme ?? '', theme),
       button('', shortcuts, { icon: 'keyboard', kind: 'quiet', label: 'Keyboard shortcuts' })))),
   main);
-repeat(5000, new AbortController().signal, showNode);
-showWho();
-show();
+if (RETURNS_FROM_ISSUER) {
+  finishSignIn(main.appendChild(h('div.page')));
+} else {
+  onUnauthenticated(afterRefusal);
+  repeat(5000, new AbortController().signal, showNode);
+  showWho();
+  show();
+}

@@ -838,6 +838,27 @@ schemas:
     revision: The revision that created the token
   TokenList:
     tokens: The tokens, without their secrets
+  SignInIssuer:
+    name: The name of the issuer
+    console_url: The only address through which sign-ins with this issuer work
+  SignInIssuerList:
+    issuers: The issuers that map groups to roles
+  SignInRequest:
+    console_url: The address at which the browser reaches the cluster
+    terminal: True if the console should show the issuer's response for copying, instead of finishing the sign-in
+  SignInAttempt:
+    url: The issuer's page that the browser must open
+    attempt: A secret that the client needs to finish the sign-in
+  SessionRequest:
+    attempt: The secret from the beginning of the sign-in
+    response: The fragment of the URL to which the callback redirected
+  NewSession:
+    id: The id of the token
+    user: The user as whom the person is signed in
+    roles: The roles that the person's groups grant
+    token: The token itself, which no other response contains
+    expires_at: When the token expires
+    revision: The revision that created the token
   Ticket:
     ticket: Send this as the parameter ticket to open a stream; each node accepts it once
     ttl: How long the ticket is valid

@@ -387,6 +387,14 @@ access:
     {id: listTokens, does: List the tokens, query: [read], 200: TokenList}
   DELETE /v1/access/tokens/<id>:
     {id: endToken, does: Revoke a token, needs: "A token of another user needs `manage access`.", ask: /v1/access/tokens/1, query: [timeout], 204: none}
+  GET /v1/access/sign-in:
+    {id: listSignInIssuers, does: List the issuers with which people can sign in, 200: SignInIssuerList}
+  POST /v1/access/sign-in/<name>:
+    {id: beginSignIn, does: Begin a sign-in, ask: /v1/access/sign-in/corp, body: SignInRequest, example: {console_url: "https://parley.example"}, 200: SignInAttempt}
+  GET /v1/access/sign-in/<name>/callback:
+    {id: returnFromIssuer, does: Pass an issuer's response on to the console, ask: /v1/access/sign-in/corp/callback, 302: none}
+  POST /v1/access/sessions:
+    {id: finishSignIn, does: Finish a sign-in, query: [timeout], body: SessionRequest, example: {attempt: Y29ycA.c2ln, response: "callback=corp&code=1&state=2"}, 201: NewSession}
   POST /v1/access/tickets:
     {id: makeTicket, does: Create a ticket for a web page, 201: Ticket}
   GET /v1/access/check:

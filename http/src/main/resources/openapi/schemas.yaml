@@ -313,6 +313,12 @@ schemas:
   NewToken: {id: text, user: text, token: text, expires_at: time or null, revision: integer}
   Token: {name: text, user: text, expires_at: time or null, revision: integer}
   TokenList: {tokens: [Token], revision: integer}
+  SignInIssuer: {name: text, (console_url): text}
+  SignInIssuerList: {issuers: [SignInIssuer]}
+  SignInRequest: {console_url: text, (terminal): boolean}
+  SignInAttempt: {url: text, attempt: text}
+  SessionRequest: {attempt: text, response: text}
+  NewSession: {id: text, user: text, roles: [text], token: text, expires_at: time, revision: integer}
   Ticket: {ticket: text, ttl: duration}
   Permitted: {allowed: boolean, (missing): text, roles: [text]}
   Refusal: {user: text, missing: text, times: integer}

@@ -17,6 +17,7 @@ const LIST = new Intl.ListFormat('en');
 export function sentenceOf(entry) {
   if (entry.dropped) return `The node could not record ${count(entry.dropped, 'request')}.`;
   const { method, route, objects, more, status, user } = entry;
+  if (route === '/v1/access/sessions') return status < 300 ? 'Signed in through an issuer.' : 'A sign-in through an issuer failed.';
   if (status === 401) return 'The request was refused because it had no valid token or password.';
   const permissions = `the permission${objects.length > 1 ? 's' : ''} ${LIST.format([...objects.map((one) => `“${one}”`), ...(more ? ['others'] : [])])}`;
   if (status === 403) return objects.length ? `The request was refused. It needs ${permissions}.` : 'The request was refused because the user may not make it.';

@@ -88,6 +88,8 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.secret.SecretHealth;
 import dev.parley.http.api.secret.SecretListResource;
+import dev.parley.http.api.signin.SessionResource;
+import dev.parley.http.api.signin.SignInResource;
 import dev.parley.http.api.watch.WatchResource;
 import dev.parley.http.api.watch.WatchService;
 import dev.parley.http.api.watch.WatcherRegistry;
@@ -177,6 +179,8 @@ public final class Routes implements Protocol {
                 new AccessResource(access),
                 new TokenResource(config.cluster(), node.environment()),
                 new TicketResource(access),
+                new SignInResource(access.issuers(), node.environment(), node.internal()),
+                new SessionResource(config.cluster(), replica, access, node.environment(), node.internal()),
                 new IssuerResource(access.issuers()),
                 audit,
                 new HookResource(config.hookHosts()),

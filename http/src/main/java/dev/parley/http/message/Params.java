@@ -43,7 +43,7 @@ public final class Params {
     }
 
     /** As {@link #parse(String, Collection)}, but passes over other names. */
-    static Params parseSome(String rawQuery, Collection<String> wanted) {
+    public static Params parseSome(String rawQuery, Collection<String> wanted) {
         return parse(rawQuery, wanted, false);
     }
 

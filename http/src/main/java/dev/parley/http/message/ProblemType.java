@@ -23,6 +23,7 @@ public enum ProblemType {
     WRONG_SECRET(403, "wrong-secret", "The request lacks the cluster's secret"),
     FORBIDDEN(403, "forbidden", "The user lacks a permission"),
     NOT_AN_APPROVER(403, "not-an-approver", "The user may not decide on this review"),
+    SIGN_IN_REFUSED(403, "sign-in-refused", "The sign-in was refused"),
     NO_SUCH_ROUTE(404, "no-such-route", "The API has no such path"),
     METHOD_NOT_ALLOWED(405, "method-not-allowed", "The path does not support this method"),
     REQUEST_TIMEOUT(408, "request-timeout", "The rest of the request did not arrive in time"),

@@ -10,7 +10,6 @@ import dev.parley.http.cli.bench.BenchReport;
 import dev.parley.http.cli.bench.ChatBench;
 import dev.parley.http.cli.bench.WatchBench;
 import dev.parley.http.cli.bench.WatchRun;
-import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeUrl;
 import dev.parley.http.cli.console.CommandFailure;
@@ -254,7 +253,9 @@ final class BenchCommand extends PrintingCommand {
 
     /** As the other commands get in: by the certificates and the token that the environment names. */
     private BenchAccess access() {
-        String header = AccessFile.headers(terminal.environment()).entrySet().stream()
+        List<NodeUrl> nodes =
+                targets.stream().flatMap(url -> NodeUrl.parse(url).stream()).toList();
+        String header = Endpoint.credentials(terminal.environment(), nodes).entrySet().stream()
                 .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
                 .collect(Collectors.joining());
         long secure = targets.stream()

@@ -1,6 +1,8 @@
 package dev.parley.http.cli;
 
 import dev.parley.http.Nearest;
+import dev.parley.http.cli.access.LoginCommand;
+import dev.parley.http.cli.access.LogoutCommand;
 import dev.parley.http.cli.backup.ExtractCommand;
 import dev.parley.http.cli.cert.CertCommands;
 import dev.parley.http.cli.cluster.EventsCommand;
@@ -103,6 +105,8 @@ final class CommandTree {
         all.put("doctor", () -> new DoctorCommand(terminal));
         all.put("members", () -> MembersCommands.line(terminal));
         all.put("process", () -> ProcessCommands.line(terminal));
+        all.put("login", () -> new LoginCommand(terminal));
+        all.put("logout", () -> new LogoutCommand(terminal));
         all.put("access", () -> AccessCommands.access(terminal));
         all.put("admin", () -> new UserCommands.Admin(terminal));
         all.put("app", () -> UserCommands.app(terminal));

@@ -83,7 +83,7 @@ final class EtcdCommands {
     /** The access file is read for each request, so a token can be replaced during a long import. */
     private static Gateway parley(Endpoint endpoint, Terminal terminal) {
         return new HttpGateway(
-                "Parley", endpoint.nodes(terminal), Optional.empty(), () -> Endpoint.withProof(terminal, Map.of()));
+                "Parley", endpoint.nodes(terminal), Optional.empty(), () -> endpoint.withProof(terminal, Map.of()));
     }
 
     private static void note(Terminal terminal, boolean isJson, Optional<String> note) {

@@ -11,6 +11,7 @@ import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -29,12 +30,12 @@ final class CommandRun implements AutoCloseable {
 
     /** @param line the arguments, separated by single spaces */
     CommandRun(Map<String, String> environment, String line, byte[] input) {
-        var terminal = Terminal.of(
-                new ByteArrayInputStream(input),
-                StreamKind.OTHER,
-                new StandardOutput(out, StreamKind.OTHER),
-                err,
-                environment);
+        this(environment, line, new ByteArrayInputStream(input));
+    }
+
+    CommandRun(Map<String, String> environment, String line, InputStream input) {
+        var terminal =
+                Terminal.of(input, StreamKind.OTHER, new StandardOutput(out, StreamKind.OTHER), err, environment);
         List<String> words = List.of(line.split(" ", -1));
         exitCode = new FutureTask<>(() -> CommandTree.of(terminal, words).run(words.toArray(String[]::new)));
         thread = Thread.ofPlatform().daemon().start(exitCode);

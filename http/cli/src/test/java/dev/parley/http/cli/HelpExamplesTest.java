@@ -50,6 +50,7 @@ final class HelpExamplesTest {
     /** Patterns for the beginnings of the examples that are only parsed and validated, each with the reason. */
     private static final Map<String, String> NOT_RUN = Map.of(
             "(dev|cluster|node)", "runs nodes until it is stopped",
+            "login", "needs an identity provider and a browser",
             "bench", "keeps the machine busy",
             "run", "needs Node.js or nginx",
             "(members (promote|demote|replace|remove|drain)|process migrate)", "needs several nodes",

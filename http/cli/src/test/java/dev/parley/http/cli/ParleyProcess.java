@@ -140,6 +140,18 @@ final class ParleyProcess implements AutoCloseable {
                 .orElseGet(() -> Assertions.fail("it ended with out " + out + " and err " + err));
     }
 
+    /** Waits for the process to succeed, and returns its standard output. */
+    String output() {
+        try (this) {
+            Assertions.assertEquals(0, awaitExit(PATIENCE), () -> err + " " + out);
+            return String.join("\n", out);
+        }
+    }
+
+    void type(String line) throws IOException {
+        process.outputWriter().append(line).append('\n').flush();
+    }
+
     /** SIGTERM. */
     void terminate() {
         process.destroy();

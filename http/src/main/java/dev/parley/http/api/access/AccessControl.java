@@ -99,6 +99,11 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return control;
     }
 
+    /** Makes the changes that this node has applied count for the next request. */
+    public void refresh() {
+        rights.refresh();
+    }
+
     /** Has this node know of a change before whoever asked for it hears of it. */
     <T> Consumer<T> beforeNext(Consumer<T> answered) {
         return answer -> {

@@ -115,7 +115,7 @@ public final class DescribedExchange {
         String described = method.equals("HEAD") ? "get" : method.toLowerCase(Locale.ROOT);
         var exchange = new DescribedExchange("/paths/" + path + "/" + described);
         if (!refused || reply.status() == 409 || reply.status() == 412) {
-            if (path.startsWith("~1v1~1")) { // other paths ignore parameters
+            if (path.startsWith("~1v1~1") && !path.endsWith("~1callback")) { // other paths ignore parameters
                 exchange.checkParameters(pathAndQuery.length > 1 ? pathAndQuery[1] : "", headers);
             }
             exchange.checkBody(body);

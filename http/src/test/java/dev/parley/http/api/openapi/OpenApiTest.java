@@ -50,23 +50,17 @@ class OpenApiTest {
     private static final String UNKNOWN = "z".repeat(40); // far from every name, so the answer lists them all
 
     /** What a cluster of one node in memory, to which no browser speaks, cannot do. */
-    private static final Map<String, String> REFUSED = Map.of(
-            "GET /",
-            "no-such-route",
-            "POST /v1/config-rollouts/<id>:abort",
-            "superseded",
-            "POST /v1/config-trials",
-            "no-such-rollout",
-            "POST /v1/processes/<name>:migrate",
-            "process-immovable",
-            "POST /v1/members/<id>:promote",
-            "voter-change-refused",
-            "POST /v1/members/<id>:demote",
-            "voter-change-refused",
-            "POST /v1/members/<id>:replace",
-            "no-such-member",
-            "DELETE /v1/members/<id>",
-            "no-such-member");
+    private static final Map<String, String> REFUSED = Map.ofEntries(
+            Map.entry("GET /", "no-such-route"),
+            Map.entry("POST /v1/access/sign-in/<name>", "no-such-issuer"),
+            Map.entry("POST /v1/access/sessions", "sign-in-refused"),
+            Map.entry("POST /v1/config-rollouts/<id>:abort", "superseded"),
+            Map.entry("POST /v1/config-trials", "no-such-rollout"),
+            Map.entry("POST /v1/processes/<name>:migrate", "process-immovable"),
+            Map.entry("POST /v1/members/<id>:promote", "voter-change-refused"),
+            Map.entry("POST /v1/members/<id>:demote", "voter-change-refused"),
+            Map.entry("POST /v1/members/<id>:replace", "no-such-member"),
+            Map.entry("DELETE /v1/members/<id>", "no-such-member"));
 
     /** The examples are sent without access control. ProtectedConfigTest compares these operations' answers with the description. */
     private static final Map<String, String> REFUSED_WITHOUT_USERS = Map.of(

@@ -1,4 +1,4 @@
-/** The roles that the command line creates for applications. */
+/** Signing in and out, and the roles that the command line creates for applications. */
 @NullMarked
 package dev.parley.http.cli.access;
 

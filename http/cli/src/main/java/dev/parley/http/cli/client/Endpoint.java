@@ -73,6 +73,10 @@ public final class Endpoint implements SharedJson {
 
     public List<NodeUrl> nodes(Terminal terminal) {
         trust(terminal.environment(), usualAuthorities, usualCertificate);
+        return chosenNodes(terminal);
+    }
+
+    private List<NodeUrl> chosenNodes(Terminal terminal) {
         String variable = terminal.environment().getOrDefault(VARIABLE, "");
         String chosen = url.isEmpty() ? variable : url;
         return nodes(url.isEmpty() ? VARIABLE : "--endpoint", chosen.isEmpty() ? usualUrls : chosen);
@@ -171,8 +175,20 @@ public final class Endpoint implements SharedJson {
             Map<String, String> headers,
             Duration answersWithin) {
         terminal.requireWritten();
-        return new NodeRequest(nodes(terminal), method, path, body, withProof(terminal, headers), answersWithin)
-                .fetch(terminal);
+        List<NodeUrl> nodes = nodes(terminal);
+        try {
+            return new NodeRequest(nodes, method, path, body, withProof(terminal, headers), answersWithin)
+                    .fetch(terminal);
+        } catch (CommandFailure failure) {
+            boolean loginEnded = failure.status() == 401
+                    && !headers.containsKey("Authorization")
+                    && savedLogins(terminal.environment())
+                            .filter(logins -> !logins.headers(nodes).isEmpty())
+                            .isPresent();
+            throw loginEnded
+                    ? failure.withMessage("401 Your sign-in has expired or was revoked; run parley login")
+                    : failure;
+        }
     }
 
     /** Access to the nodes for leases, locks and streams. Use {@link FailureMessages} to report its failures. */
@@ -183,11 +199,21 @@ public final class Endpoint implements SharedJson {
                         Optional.empty(), () -> withProof(terminal, Map.of()), subject -> WaitNotice.none()));
     }
 
-    /** Adds the token of the access file, unless the request has its own. */
-    public static Map<String, String> withProof(Terminal terminal, Map<String, String> headers) {
-        Map<String, String> all = new HashMap<>(AccessFile.headers(terminal.environment()));
+    /** Adds the token of the access file, or else that of {@code parley login}, unless the request has its own. */
+    public Map<String, String> withProof(Terminal terminal, Map<String, String> headers) {
+        Map<String, String> all = new HashMap<>(credentials(terminal.environment(), chosenNodes(terminal)));
         all.putAll(headers);
         return all;
+    }
+
+    /** The header that authenticates the user to these nodes, if the user has a token. */
+    public static Map<String, String> credentials(Map<String, String> environment, List<NodeUrl> nodes) {
+        Optional<SavedLogins> logins = savedLogins(environment);
+        return logins.isPresent() ? logins.get().headers(nodes) : AccessFile.headers(environment);
+    }
+
+    private static Optional<SavedLogins> savedLogins(Map<String, String> environment) {
+        return file(environment, AccessFile.VARIABLE).isPresent() ? Optional.empty() : SavedLogins.of(environment);
     }
 
     /**

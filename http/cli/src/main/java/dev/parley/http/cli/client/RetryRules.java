@@ -41,6 +41,7 @@ public final class RetryRules {
         return path.startsWith("/v1/")
                 && !path.startsWith("/v1/members/")
                 && !path.equals("/v1/access/tokens")
+                && !path.equals("/v1/access/sessions")
                 && !path.equals("/v1/bulk")
                 && !path.startsWith("/v1/access/users/");
     }

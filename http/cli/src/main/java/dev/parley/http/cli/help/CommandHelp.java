@@ -29,6 +29,8 @@ public final class CommandHelp {
             new Group("See how it is", "status", "doctor", "events", "members", "verify", "prove", "bench"),
             new Group(
                     "Decide who may do what",
+                    "login",
+                    "logout",
                     "access",
                     "audit",
                     "app",

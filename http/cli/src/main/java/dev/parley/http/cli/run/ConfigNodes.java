@@ -4,6 +4,7 @@ import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.http.cli.client.SavedLogins;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 
 /** The nodes that {@code run} talks to, silently and with certificates that may be renewed meanwhile. Thread-safe. */
@@ -35,7 +37,8 @@ final class ConfigNodes {
                 terminal.bytesOut(),
                 terminal.out(),
                 terminal.err(),
-                Map.of(AccessFile.VARIABLE, environment.getOrDefault(AccessFile.VARIABLE, "")));
+                Stream.of(AccessFile.VARIABLE, SavedLogins.HOME, SavedLogins.STATE_HOME)
+                        .collect(Collectors.toMap(name -> name, name -> environment.getOrDefault(name, ""))));
         this.nodes = nodes;
         this.endpoint = Endpoint.at(nodes.stream().map(NodeUrl::toString).collect(Collectors.joining(",")));
     }

@@ -1,0 +1,65 @@
+package dev.parley.http.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.client.AccessFile;
+import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.http.cli.client.SavedLogins;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.Terminal;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+/** Keeps the saved token until the cluster has revoked it, so that a logout that fails can be repeated. */
+@Command(name = "logout", description = "Revokes the token that parley login saved, and deletes it.")
+public final class LogoutCommand extends AskingCommand {
+    public LogoutCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        List<NodeUrl> nodes = endpoint.nodes(terminal);
+        boolean signedOut = SavedLogins.of(terminal.environment())
+                .map(logins -> signOut(logins, nodes))
+                .orElse(false);
+        JsonNode result = Endpoint.JSON.createObjectNode().put("signed_out", signedOut);
+        print(
+                result::toString,
+                () -> result,
+                (signedOut ? "signed out of " : "you were not signed in to ") + joined(nodes));
+        LoginCommand.warnOfAccessFile(terminal);
+    }
+
+    /** The nodes can have tokens from separate logins. Returns whether any node had a token. */
+    private boolean signOut(SavedLogins logins, List<NodeUrl> nodes) {
+        Map<Map<String, String>, List<NodeUrl>> nodesByToken = nodes.stream()
+                .filter(node -> !logins.headers(List.of(node)).isEmpty())
+                .collect(Collectors.groupingBy(node -> logins.headers(List.of(node))));
+        nodesByToken.forEach((token, itsNodes) -> {
+            revoke(token, itsNodes);
+            logins.delete(token);
+        });
+        return !nodesByToken.isEmpty();
+    }
+
+    private void revoke(Map<String, String> token, List<NodeUrl> nodes) {
+        try {
+            Endpoint.at(joined(nodes))
+                    .ask(terminal, "DELETE", "/v1/access/tokens/" + AccessFile.idOf(token), new byte[0], token);
+        } catch (CommandFailure failure) {
+            boolean alreadyInvalid = failure.status() == 401 || failure.status() == 404;
+            if (!alreadyInvalid) {
+                throw failure.withMessage(
+                        failure.getMessage() + "; the token may still be valid, so run parley logout again");
+            }
+        }
+    }
+
+    private static String joined(List<NodeUrl> nodes) {
+        return nodes.stream().map(NodeUrl::toString).collect(Collectors.joining(","));
+    }
+}

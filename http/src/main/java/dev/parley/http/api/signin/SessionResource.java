@@ -1,0 +1,171 @@
+package dev.parley.http.api.signin;
+
+import dev.parley.http.api.access.AccessControl;
+import dev.parley.http.api.access.SignInLimit;
+import dev.parley.http.api.access.TokenSecret;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.cluster.Signer;
+import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.resource.Resource;
+import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.resource.Trail;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.Times;
+import dev.parley.store.access.UserBinding;
+import dev.parley.store.command.IssuerCommand;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.Submission;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.view.Access;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code /v1/access/sessions}: finishes a sign-in. A session is an ordinary token, so revoking the token ends the session. */
+public final class SessionResource implements Resource {
+    private static final Duration SESSION = Duration.ofHours(8);
+    private static final int BODY_BYTES_MAX = 16 << 10;
+
+    private final String cluster;
+    private final Replica replica;
+    private final AccessControl access;
+    private final Environment environment;
+    private final Signer signer;
+    private final CodeFlow flow;
+    private final SignInLimit limit;
+
+    private record Body(String attempt, String response) {}
+
+    /** @param replica the node's own, because the caller has no permissions yet */
+    public SessionResource(
+            String cluster, Replica replica, AccessControl access, Environment environment, Signer signer) {
+        this.cluster = cluster;
+        this.replica = replica;
+        this.access = access;
+        this.environment = environment;
+        this.signer = signer;
+        this.flow = new CodeFlow(access.issuers());
+        this.limit = new SignInLimit(environment.nanos());
+    }
+
+    @Override
+    public List<Route> routes() {
+        // A replicated route would tell anonymous callers the cluster's revision.
+        return List.of(Route.local("/v1/access/sessions", RouteRights.PUBLIC, AuditClass.ACCESS)
+                .post(this::create));
+    }
+
+    private Answer create(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Duration timeout = request.onlyTimeout();
+        if (request.hasHeader("Idempotency-Key")) {
+            throw Problem.header("Idempotency-Key", "A code works only once, so this request cannot be repeated.");
+        }
+        Body body = JsonObject.read(
+                request,
+                request.body(BODY_BYTES_MAX),
+                json -> new Body(
+                        json.only(List.of("attempt", "response")).requiredText("attempt"),
+                        json.requiredText("response")));
+        SignInAttempt attempt = SignInAttempt.parse(body.attempt(), signer)
+                .filter(parsed -> parsed.terms().expiresAtMillis()
+                        > environment.epochMillis().getAsLong())
+                .orElseThrow(() -> SignInRefusal.INVALID_ATTEMPT.because("The sign-in began more than "
+                        + SignInAttempt.VALID_FOR.toMinutes() + " minutes ago, or in another cluster. Sign in again."));
+        AuthorizationResponse response = AuthorizationResponse.parse(body.response());
+        return limit.run(request.address(), () -> {
+            Access.Issuer issuer = issuerOf(attempt, timeout);
+            SignedInPerson person = flow.redeem(issuer, attempt, response);
+            var secret = new TokenSecret(
+                    attempt.tokenId(), TokenSecret.make(environment.secrets()).secret());
+            return startSession(issuer, person, secret, request.caller().trail(), timeout);
+        });
+    }
+
+    /**
+     * A linearizable read can append a barrier to the log, which anonymous callers must not cause. The command is checked again
+     * when it is applied.
+     */
+    private OpenRead staleRead(Duration timeout) {
+        return new ReadLevel(true, 0, Optional.empty(), timeout).open(replica);
+    }
+
+    private Access.Issuer issuerOf(SignInAttempt attempt, Duration timeout) {
+        SignInAttempt.Terms terms = attempt.terms();
+        try (OpenRead read = staleRead(timeout)) {
+            if (Access.token(read.view(), attempt.tokenId(), read.revision()).isPresent()) {
+                throw SignInRefusal.INVALID_ATTEMPT.because("This sign-in has already been finished.");
+            }
+            return Access.issuer(read.view(), terms.issuer(), read.revision())
+                    .filter(issuer -> issuer.settings().signsInPeople()
+                            && issuer.settings().url().equals(terms.issuerUrl()))
+                    .orElseThrow(() -> SignInRefusal.INVALID_ATTEMPT.because(
+                            "The issuer " + terms.issuer() + " was changed or removed during the sign-in."));
+        }
+    }
+
+    private Answer startSession(
+            Access.Issuer issuer, SignedInPerson person, TokenSecret secret, Trail trail, Duration timeout) {
+        Optional<String> knownName = nameOf(new UserBinding.Person(issuer.name(), person.subject()), timeout);
+        String user = knownName.orElse(person.name());
+        trail.by(user);
+        List<String> roles = issuer.settings().rolesOf(person.groups());
+        // Anybody can have an account with a public issuer, so strangers must not reach the log.
+        if (roles.isEmpty() && knownName.isEmpty()) {
+            throw SignInRefusal.NO_ROLE.because("The issuer " + issuer.name() + " maps none of the groups of " + user
+                    + " to a role. The groups are " + SignInRefusal.quote(String.join(", ", person.groups())) + ".");
+        }
+        var command = new IssuerCommand.SignIn(
+                issuer.name(),
+                person.subject(),
+                user,
+                roles,
+                secret.id(),
+                secret.hash(cluster),
+                environment.epochMillis().getAsLong() + SESSION.toMillis());
+        Result result =
+                replica.submit(Submission.of(command).by(Submission.OPERATOR).from(trail.origin()), timeout);
+        access.refresh();
+        return switch (result) {
+            case Result.Decided(Outcome.AccessStored stored, long revision) -> {
+                trail.reached(revision);
+                yield created(command, secret, revision);
+            }
+            case Result.Decided(Outcome.AccessRefused(String reason), long revision) ->
+                throw SignInRefusal.USER_CONFLICT.because(reason);
+            default -> Outcomes.answer(result, Outcomes.Asked.of(command));
+        };
+    }
+
+    /** A person keeps the name of the first sign-in. With a second name, an author could approve their own change. */
+    private Optional<String> nameOf(UserBinding.Person binding, Duration timeout) {
+        try (OpenRead read = staleRead(timeout)) {
+            return Access.all(read.view(), Access.Family.USER, read.revision()).stream()
+                    .filter(entry ->
+                            entry instanceof Access.User user && user.binding().equals(binding))
+                    .map(Access.Entry::name)
+                    .findFirst();
+        }
+    }
+
+    private static Answer created(IssuerCommand.SignIn command, TokenSecret secret, long revision) {
+        JsonWriter json = new JsonWriter(512).object();
+        json.name("id").text(secret.id()).name("user").text(command.user());
+        json.name("roles").array();
+        command.roles().forEach(json::text);
+        json.endArray().name("token").text(secret.text());
+        json.name("expires_at").text(Times.format(command.expiresAtMillis()));
+        json.name("revision").number(revision);
+        return Answer.json(201, json.end()).header("Cache-Control", "no-store");
+    }
+}

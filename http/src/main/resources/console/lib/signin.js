@@ -1,0 +1,104 @@
+// Signing in with an issuer, a password or a token, and signing out.
+import { addressOf, at, fetchRaw, session, write } from './api.js';
+import { fill, h } from './dom.js';
+import { ask, button, copyable, empty, field, heading, loading } from './parts.js';
+
+/** The sign-in for which this tab has left for an issuer: { attempt, returnTo }. */
+const PENDING = 'parley.signin';
+/** The token that the console obtained itself: { id, at }. A pasted token may be in use elsewhere, so it is never revoked. */
+const OBTAINED = 'parley.obtained';
+const REPLICATION_MS = 5000;
+
+const stored = (name) => JSON.parse(sessionStorage.getItem(name));
+
+function keep({ token, id }) {
+  session.token = token;
+  if (id) sessionStorage.setItem(OBTAINED, JSON.stringify({ id, at: Date.now() }));
+  else sessionStorage.removeItem(OBTAINED);
+}
+
+/** Whether the token is so new that some nodes behind a load balancer may not know it yet. */
+export const hasJustSignedIn = () => Math.abs(Date.now() - stored(OBTAINED)?.at) < REPLICATION_MS;
+
+/** @returns whether the user has signed in */
+export async function askToSignIn() {
+  const user = h('input', { autocomplete: 'username' });
+  const password = h('input', { type: 'password', autocomplete: 'current-password' });
+  const token = h('input', { type: 'password', autocomplete: 'off' });
+  return Boolean(await ask({
+    title: 'Sign in',
+    action: 'Sign in',
+    body: [h('p.soft', 'This cluster requires you to sign in.'), ...(await issuerButtons()), field('User', user), field('Password', password),
+      h('p.or', 'or'), field('Token', token, 'Paste a token or the contents of an access file. The browser keeps it until you close this tab.')],
+    async act() {
+      const given = token.value.trim().replace(/^(Authorization:\s*)?(Bearer\s+)?/i, '');
+      if (given) await fetchRaw('/v1/access', { headers: { Authorization: `Bearer ${given}` } });
+      keep(given ? { token: given } : await tokenOf(user.value, password.value));
+    },
+  }));
+}
+
+async function tokenOf(user, password) {
+  const basic = btoa(String.fromCharCode(...new TextEncoder().encode(`${user}:${password}`)));
+  try {
+    return await write('POST', '/v1/access/tokens', { body: { ttl: '12h' }, headers: { Authorization: `Basic ${basic}` } });
+  } catch (problem) {
+    throw problem.status === 401 ? new Error('The user name or the password is wrong.') : problem;
+  }
+}
+
+async function issuerButtons() {
+  // During an upgrade, an older node answers with 401, for which lib/api.js would wait for this very dialog.
+  const { issuers = [] } = await fetch(addressOf('/v1/access/sign-in'), { cache: 'no-store', signal: AbortSignal.timeout(10_000) })
+    .then((answer) => answer.json()).catch(() => ({}));
+  const error = h('p.error', { role: 'alert' });
+  const buttons = issuers.map(({ name }) => button(`Sign in with ${name}`,
+    () => leaveFor(name).catch((problem) => fill(error, problem.message)), { icon: 'user', kind: 'primary' }));
+  return buttons.length ? [...buttons, error, h('p.or', 'or')] : [];
+}
+
+async function leaveFor(issuer) {
+  const { url, attempt } = await write('POST', at('/v1/access/sign-in', issuer), { body: { console_url: addressOf('/').href } });
+  sessionStorage.setItem(PENDING, JSON.stringify({ attempt, returnTo: location.href }));
+  location.assign(url);
+}
+
+/** Fills the page to which an issuer's callback leads. The issuer's response is in the fragment of the address. */
+export async function finishSignIn(root) {
+  const response = location.hash.slice(1);
+  history.replaceState(null, '', location.pathname);
+  const show = (content) => fill(root, heading('Sign in to Parley'), content);
+  const params = new URLSearchParams(response);
+  if (params.get('state')?.startsWith('terminal.')) {
+    show(empty(params.has('error') ? 'The sign-in failed. Paste this code into your terminal to see why' : 'Paste this code into your terminal',
+      'Continue only if you ran “parley login” yourself. If somebody sent you the link, close this tab: the code would let them act as you.',
+      copyable(response, 'the code')));
+    return;
+  }
+  const pending = stored(PENDING);
+  sessionStorage.removeItem(PENDING);
+  const leave = () => location.replace(pending?.returnTo ?? addressOf('/console/'));
+  try {
+    if (!pending) throw new Error('No sign-in was started in this tab.');
+    show(loading('your account'));
+    keep(await write('POST', '/v1/access/sessions', { body: { attempt: pending.attempt, response } }));
+    leave();
+  } catch (problem) {
+    show(h('div', { role: 'alert' }, empty('The sign-in failed', problem.message, button('Back to the console', leave))));
+  }
+}
+
+export async function signOut() {
+  const obtained = stored(OBTAINED);
+  const headers = { Authorization: `Bearer ${session.token}` };
+  keep({ token: '' });
+  try {
+    if (obtained) await write('DELETE', at('/v1/access/tokens', obtained.id), { headers });
+  } catch (problem) {
+    if (problem.status !== 401 && problem.type !== 'no-such-token') {
+      await ask({ title: 'The token may still be valid', cancellable: false,
+        body: h('p', `This browser has forgotten your token ${obtained.id}, but the cluster did not confirm that it is revoked. ${problem.message}`) });
+    }
+  }
+  location.reload();
+}

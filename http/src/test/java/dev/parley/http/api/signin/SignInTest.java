@@ -1,0 +1,202 @@
+package dev.parley.http.api.signin;
+
+import static dev.parley.http.api.signin.SignInCluster.bearer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.api.signin.SignInCluster.Begun;
+import dev.parley.http.api.signin.SignInCluster.Response;
+import dev.parley.http.server.HttpReply;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+final class SignInTest {
+    private static final Consumer<Map<String, Object>> ANN = claims -> {};
+
+    @AutoClose
+    private final SignInCluster cluster = new SignInCluster();
+
+    @Test
+    void anotherNodeFinishesTheSignInWithARevocableTokenForEightHours() {
+        HttpReply session = cluster.signIn(ANN);
+        String token = bearer(session);
+
+        assertEquals(
+                Instant.ofEpochMilli(cluster.millis.get()).plus(Duration.ofHours(8)),
+                Instant.parse(session.json().path("expires_at").asText()));
+        assertEquals(
+                "ann@corp.example",
+                cluster.second.get("/v1/access", token).json().path("user").asText());
+        assertEquals(201, cluster.second.put("/v1/kv/orders/a", "1", token).status());
+        assertEquals(403, cluster.second.put("/v1/kv/other", "1", token).status());
+        assertEquals(
+                204,
+                cluster.second
+                        .delete("/v1/access/tokens/" + session.json().path("id").asText(), token)
+                        .status());
+        assertEquals(401, cluster.second.get("/v1/access", token).status());
+    }
+
+    @Test
+    void eachSignInReplacesTheRolesOfAllSessionsAndKeepsTheName() {
+        String earlier = bearer(cluster.signIn(ANN));
+        HttpReply later =
+                cluster.signIn(claims -> claims.putAll(Map.of("groups", List.of(), "email", "new@corp.example")));
+
+        assertEquals("ann@corp.example", later.json().path("user").asText(), later::body);
+        assertEquals(
+                403, cluster.second.put("/v1/kv/orders/a", "1", bearer(later)).status());
+        assertEquals(403, cluster.second.put("/v1/kv/orders/a", "1", earlier).status());
+    }
+
+    @Test
+    void nobodyTakesOverAnotherUser() {
+        bearer(cluster.signIn(ANN));
+        assertRefused("user-conflict", "ann@corp.example", cluster.signIn(claims -> claims.put("sub", "other")));
+        assertRefused(
+                "user-conflict",
+                "admin@corp.example",
+                cluster.signIn(claims -> claims.putAll(Map.of("sub", "other", "email", "admin@corp.example"))));
+    }
+
+    @Test
+    void unusableClaimsAreRefusedByNameAndNeverReachTheLog() {
+        Object position = cluster.logPosition();
+        assertRefused("invalid-id-token", "nonce", cluster.signIn(claims -> claims.put("nonce", "other")));
+        for (String required : List.of("nonce", "sub", "iat", "exp", "aud", "iss")) {
+            assertRefused("invalid-id-token", required, cluster.signIn(claims -> claims.remove(required)));
+        }
+        assertRefused("invalid-id-token", "azp", cluster.signIn(claims -> claims.put("azp", "other")));
+        assertRefused(
+                "invalid-id-token", "azp", cluster.signIn(claims -> claims.put("aud", List.of("parley", "other"))));
+        assertRefused("invalid-id-token", "expired", cluster.signIn(claims -> claims.put("exp", 1)));
+        assertRefused("unusable-name", "email is missing", cluster.signIn(claims -> claims.remove("email")));
+        assertRefused("unusable-name", "\"?[2J\"", cluster.signIn(claims -> claims.put("email", "\033[2J")));
+        assertRefused(
+                "unverified-email", "email_verified", cluster.signIn(claims -> claims.put("email_verified", false)));
+        assertRefused("groups-missing", "groups", cluster.signIn(claims -> claims.remove("groups")));
+        assertRefused(
+                "too-many-groups",
+                "_claim_names",
+                cluster.signIn(claims -> claims.put("_claim_names", Map.of("groups", "src1"))));
+        assertRefused("no-role", "/guests", cluster.signIn(claims -> claims.put("groups", List.of("/guests"))));
+
+        cluster.tokenEndpoint =
+                claims -> Response.of(cluster.provider.sign(claims).replaceFirst(".{8}$", "AAAAAAAA"));
+        assertRefused("invalid-id-token", "signature", cluster.signIn(ANN));
+        assertEquals(position, cluster.logPosition());
+    }
+
+    @Test
+    void aCodeWorksOnceAndOnlyForTheClientThatBeganTheSignIn() {
+        Begun own = cluster.begin();
+        Begun other = cluster.begin();
+        String response = cluster.authorize(own.url(), ANN);
+
+        assertRefused("wrong-state", "another sign-in", cluster.finish(other.attempt(), response));
+        assertRefused("wrong-issuer", "corp", cluster.finish(own.attempt(), response + "&iss=other"));
+        assertRefused(
+                "wrong-issuer",
+                "corp",
+                cluster.finish(own.attempt(), response.replace("callback=corp", "callback=other")));
+        assertRefused(
+                "denied-by-issuer", "access_denied", cluster.finish(own.attempt(), response + "&error=access_denied"));
+        assertEquals(0, cluster.tokenRequests.get());
+
+        String injected = response.replace(parameter(own, "state"), parameter(other, "state"));
+        assertRefused("denied-by-issuer", "invalid_grant", cluster.finish(other.attempt(), injected));
+        bearer(cluster.finish(own.attempt(), response));
+        assertRefused("invalid-attempt", "already", cluster.finish(own.attempt(), response));
+    }
+
+    @Test
+    void anAttemptEndsWithItsTimeOrItsIssuer() {
+        Begun old = cluster.begin();
+        cluster.millis.addAndGet(SignInAttempt.VALID_FOR.toMillis());
+        assertRefused(
+                "invalid-attempt", "10 minutes", cluster.finish(old.attempt(), cluster.authorize(old.url(), ANN)));
+
+        Begun begun = cluster.begin();
+        cluster.asRoot("DELETE", "/v1/access/issuers/corp", "");
+        assertRefused(
+                "invalid-attempt", "removed", cluster.finish(begun.attempt(), cluster.authorize(begun.url(), ANN)));
+    }
+
+    @Test
+    void madeUpCodesCauseALimitedNumberOfRequestsToTheIssuer() {
+        Object position = cluster.logPosition();
+        for (int sent = 0; sent < 30; sent++) {
+            Begun begun = cluster.begin();
+            HttpReply reply =
+                    cluster.finishAtOnce(begun.attempt(), "callback=corp&code=x&state=" + parameter(begun, "state"));
+            assertEquals(sent < 10 ? 403 : 429, reply.status(), reply::body);
+        }
+        assertEquals(10, cluster.tokenRequests.get());
+        assertEquals(position, cluster.logPosition());
+    }
+
+    @Test
+    void theIssuersSettingsShapeTheRequests() {
+        cluster.putIssuer("machines", Map.of("groups", Map.of(), "audience", "machines"));
+        cluster.putIssuer(
+                "corp",
+                Map.of(
+                        "client_secret",
+                        "a:b",
+                        "scopes",
+                        List.of("groups"),
+                        "name_claim",
+                        "login",
+                        "groups_claim",
+                        "teams",
+                        "console_url",
+                        "https://parley.example/behind/console/"));
+
+        assertEquals(
+                List.of("corp"), cluster.first.get("/v1/access/sign-in").json().findValuesAsText("name"));
+        assertEquals(
+                "no-such-issuer",
+                cluster.begin("machines", "https://parley.example").problem());
+        assertEquals(
+                "malformed-field",
+                cluster.begin("corp", "https://other.example").problem());
+        Begun begun = cluster.begin();
+        assertEquals("openid email profile groups", parameter(begun, "scope"));
+        assertEquals("https://parley.example/behind/v1/access/sign-in/corp/callback", parameter(begun, "redirect_uri"));
+
+        HttpReply session =
+                cluster.signIn(claims -> claims.putAll(Map.of("login", "ann", "teams", "/team", "groups", List.of())));
+        assertEquals("ann", session.json().path("user").asText(), session::body);
+        assertEquals(
+                "Basic " + Base64.getEncoder().encodeToString("parley:a%3Ab".getBytes(UTF_8)),
+                cluster.clientAuthorization);
+    }
+
+    @Test
+    void anOutageOfTheIssuerStopsOnlyNewSignIns() {
+        String token = bearer(cluster.signIn(ANN));
+        cluster.tokenEndpoint = claims -> new Response(502, "<html>Bad Gateway</html>");
+        assertEquals("issuer-unavailable", cluster.signIn(ANN).problem());
+        assertEquals(200, cluster.second.get("/v1/access", token).status());
+    }
+
+    private static String parameter(Begun begun, String name) {
+        return SignInCluster.parameters(URI.create(begun.url()).getRawQuery()).get(name);
+    }
+
+    private static void assertRefused(String reason, String mentioned, HttpReply reply) {
+        assertEquals(
+                "403 " + reason,
+                reply.status() + " " + reply.json().path("reason").asText(),
+                reply::body);
+        assertTrue(reply.json().path("detail").asText().contains(mentioned), reply::body);
+    }
+}
