@@ -679,18 +679,27 @@ schemas:
     scope: Whether the event belongs to the cluster or to one node
     category: cluster, leadership, processes, integrity, system, hooks or queue
     name: The name of the event, such as node_left
+    text: A sentence that describes the event and is safe to show in a chat
     node: The node on which the event originated
     revision: The revision that recorded a cluster event
     correlation_id: The trace or request that caused the event
     data: Details, which depend on the event
   Hook:
     id: The id of the hook
-    event: The name of an event, or * for all events except config_changed
+    event: The names of events, separated by commas, or * for all. Without prefix or profiles, * excludes config_changed
+    prefix: Limits the hook to events about configuration paths with this prefix
+    profiles: Limits the hook to events about the configuration of these profiles
     url: The http or https URL that events are posted to
     priority: 0 (default) to 1,000; hooks with a higher priority are called first
     revision: The revision that last changed the hook
     user: The user who last saved the hook
     silent: Why the hook is not being called
+    last_result: How the last call since the hook was saved ended
+  HookResult:
+    delivered: True if the receiver accepted the event
+    node: The node that made the call
+    event: The name of the event
+    error: Why the call failed
   Damage:
     file: The damaged file
     page: The damaged page, or null if the damage is not confined to a page
@@ -740,7 +749,9 @@ schemas:
     depth: The number of events that are held back
     reset_at: When the events will be released at the latest, or null
   HookWish:
-    event: The name of an event, or * for all events except config_changed
+    event: The names of events, separated by commas, or * for all. Without prefix or profiles, * excludes config_changed
+    prefix: Limits the hook to events about configuration paths with this prefix
+    profiles: Limits the hook to events about the configuration of these profiles
     url: The http or https URL that events are posted to
     priority: 0 (default) to 1,000; hooks with a higher priority are called first
   HookList:

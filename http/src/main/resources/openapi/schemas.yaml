@@ -275,8 +275,9 @@ schemas:
   Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
   Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer]}
-  Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json}
-  Hook: {id: text, event: text, url: text, priority: integer, revision: integer, (user): text, (silent): text}
+  Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json, text: text}
+  Hook: {id: text, event: text, url: text, priority: integer, revision: integer, (prefix): text, (profiles): [text], (user): text, (silent): text, (last_result): HookResult}
+  HookResult: {delivered: boolean, at: time, node: text, event: text, (error): text}
   Damage: {file: text, page: integer or null, repaired: boolean, what: text}
   Scrub: {running: boolean, files: integer, bytes: integer, damaged: [Damage], digest: text or null}
   Alive: {alive: boolean}
@@ -289,7 +290,7 @@ schemas:
   ClusterLeader: {leader: text, epoch: text, since: time}
   EventPage: {events: [Event], next: text or null}
   Queue: {level: integer, depth: integer, reset_at: time or null}
-  HookWish: {event: text, url: text, (priority): integer}
+  HookWish: {event: text, url: text, (priority): integer, (prefix): text, (profiles): [text]}
   HookList: {hooks: [Hook], revision: integer}
   Draining: {state: text}
   RevisionProof: {revision: integer, of: integer, leaf: text, content: text, index: integer, count: integer, path: [text], root: text}

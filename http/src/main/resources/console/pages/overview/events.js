@@ -3,12 +3,11 @@ import { follow } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { clock, moment } from '../../lib/format.js';
 import { badge, choice, empty, failure, loading, panel } from '../../lib/parts.js';
-import { sentenceOf } from './sentences.js';
 
 const SHOWN = 300;
 const CATEGORIES = [['', 'All'], ['cluster', 'Cluster'], ['leadership', 'Leadership'], ['processes', 'Processes'], ['system', 'System']];
 
-const BAD = /lost|left|failed|_suspected|differs|refused|degraded|breaker_opened/;
+const BAD = /lost|left|failed|_suspected|differs|refused|degraded|breaker_opened|emergency/;
 
 /** @returns { node, update(params) } */
 export function eventList(params, signal, go) {
@@ -49,7 +48,7 @@ export function eventList(params, signal, go) {
   };
 }
 
-function entry(event) {
-  const { at, category, name } = event;
-  return h('li', h('time', { datetime: at, title: moment(at) }, clock(at)), h('span', badge(category, BAD.test(name) ? 'bad' : '')), h('p', { title: name }, sentenceOf(event)));
+/** Normalizing restores the punctuation that the node replaced for chats. A node of an older release sends no text. */
+function entry({ at, category, name, text = name }) {
+  return h('li', h('time', { datetime: at, title: moment(at) }, clock(at)), h('span', badge(category, BAD.test(name) ? 'bad' : '')), h('p', { title: name }, text.normalize('NFKC')));
 }

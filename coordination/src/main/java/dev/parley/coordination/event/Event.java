@@ -2,6 +2,7 @@ package dev.parley.coordination.event;
 
 import dev.parley.store.view.ClusterEvents.ClusterEvent;
 import dev.parley.store.view.ClusterEvents.Field;
+import dev.parley.store.view.Hooks;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -68,6 +69,14 @@ public record Event(
             "rollout_finished",
             "rollout_stopped",
             "config_changed",
+            "review_opened",
+            "review_approved",
+            "review_rejected",
+            "config_protected",
+            "config_unprotected",
+            "config_frozen",
+            "config_unfrozen",
+            "config_emergency",
             "digest_differs",
             "history_conflict",
             "certificate_renewed",
@@ -110,7 +119,9 @@ public record Event(
                 agreed.stamp(),
                 OptionalLong.of(agreed.revision()),
                 agreed.correlation(),
-                agreed.data());
+                agreed.data().stream()
+                        .filter(field -> !field.name().equals(Hooks.IN_SCOPE_FIELD))
+                        .toList());
     }
 
     private static String categoryOf(String name) {

@@ -3,14 +3,17 @@ package dev.parley.coordination.hook;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
 import dev.parley.store.command.LeaderCommand;
+import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Texts;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ClusterEvents.ClusterEvent;
 import dev.parley.store.view.ClusterEvents.Field;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Hooks.Hook;
 import java.time.Duration;
@@ -39,6 +42,7 @@ public final class HookDelivery implements AutoCloseable {
     private static final Duration LOOK_EVERY_WITHOUT_HOOKS = Duration.ofMillis(500);
     private static final Duration TOLD_WITHIN = Duration.ofSeconds(10);
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(2);
+    private static final int ERROR_CHARS_MAX = 300;
 
     /** One attempt. */
     @FunctionalInterface
@@ -46,9 +50,9 @@ public final class HookDelivery implements AutoCloseable {
         /**
          * Sends it and waits for the answer, some seconds at most.
          *
-         * @return whether it was taken; false when that is not known
+         * @return why the event was not delivered; empty if the receiver accepted it
          */
-        boolean send(Message message);
+        Optional<String> send(Message message);
     }
 
     /** @param trace of the request that caused the event; empty when there is none */
@@ -67,7 +71,9 @@ public final class HookDelivery implements AutoCloseable {
             Function<Event, Bytes> json,
             LongSupplier nanos) {}
 
-    private record Attempt(RetryQueue line, RetryQueue.Waiting told, HookTarget target, boolean taken) {}
+    /** @param hook as it was when the attempt began */
+    private record Attempt(
+            RetryQueue line, Hook hook, RetryQueue.Waiting told, HookTarget target, Optional<String> error) {}
 
     private final Parts parts;
     private final Deliveries deliveries = new Deliveries();
@@ -77,6 +83,7 @@ public final class HookDelivery implements AutoCloseable {
     private volatile Optional<Thread> runs = Optional.empty();
     private long nodePosition;
     private long epoch;
+    private int formatLevel;
 
     /** Of the newest state that was seen to have no hook, so that it is not searched again. */
     private Optional<Position> withoutHooks = Optional.empty();
@@ -120,6 +127,7 @@ public final class HookDelivery implements AutoCloseable {
                 return;
             }
             long revision = state.position().revision();
+            formatLevel = ClusterState.formatLevel(state);
             List<Hook> hooks = Hooks.all(state, revision).stream()
                     .filter(hook -> Hooks.silence(state, hook.id(), revision).isEmpty())
                     .toList();
@@ -154,7 +162,7 @@ public final class HookDelivery implements AutoCloseable {
             return;
         }
         for (ClusterEvent event : ClusterEvents.from(state, line.position() + 1)) {
-            if (line.hook().wants(event.name())) {
+            if (line.hook().wants(event)) {
                 line.offer(Event.of(event), event.sequence());
                 return;
             }
@@ -188,15 +196,16 @@ public final class HookDelivery implements AutoCloseable {
         for (RetryQueue line : step.send()) {
             RetryQueue.Waiting next = line.waiting().orElseThrow();
             HookTarget target = line.target().orElseThrow();
+            Hook hook = line.hook();
             var message = new Message(
-                    line.hook().url(),
-                    line.hook().id(),
+                    hook.url(),
+                    hook.id(),
                     next.event(),
                     next.event().correlation(),
                     parts.json().apply(next.event()));
             Thread.ofVirtual()
                     .name("hook")
-                    .start(() -> handOver(new Attempt(line, next, target, send(message, target))));
+                    .start(() -> handOver(new Attempt(line, hook, next, target, send(message, target))));
         }
     }
 
@@ -208,22 +217,23 @@ public final class HookDelivery implements AutoCloseable {
         }
     }
 
-    private boolean send(Message message, HookTarget target) {
+    private Optional<String> send(Message message, HookTarget target) {
         if (!parts.allowed().test(target)) {
             LOG.atWarn().addKeyValue("hook", message.hook()).log("this node may not send to the hook's host");
-            return false;
+            return Optional.of("the setting hooks.hosts does not allow " + target);
         }
         try {
             return parts.post().send(message);
         } catch (RuntimeException failure) {
             LOG.atWarn().addKeyValue("hook", message.hook()).setCause(failure).log("a hook could not be told");
-            return false;
+            return Optional.of("the call failed unexpectedly; see the node's log");
         }
     }
 
     private void finish(Attempt attempt) {
         RetryQueue line = attempt.line();
-        if (!attempt.taken()) {
+        recordResult(attempt);
+        if (attempt.error().isPresent()) {
             tell(deliveries.failed(line, attempt.target(), now()));
             return;
         }
@@ -233,6 +243,19 @@ public final class HookDelivery implements AutoCloseable {
             var told = new LeaderCommand.HookNotified(
                     epoch, hook.id(), hook.created(), attempt.told().position());
             parts.replica().submit(Submission.of(told), TOLD_WITHIN, result -> {});
+        }
+    }
+
+    /** A lost result is not sent again, because the next attempt replaces it. */
+    private void recordResult(Attempt attempt) {
+        String error = Texts.shortened(attempt.error().orElse(""), ERROR_CHARS_MAX);
+        var command = new RecordHookResult(
+                attempt.hook().id(),
+                attempt.hook().revision(),
+                attempt.told().event().name(),
+                error);
+        if (formatLevel >= command.sinceLevel()) {
+            parts.replica().submit(Submission.of(command), TOLD_WITHIN, result -> {});
         }
     }
 

@@ -60,8 +60,11 @@ final class RetryQueue {
     /** What waited for the former address goes to the new one, unless it is not wanted any more. */
     void changed(Hook now, long nowNanos) {
         if (!now.equals(hook)) {
+            // An event that is dropped here is read from its feed again, and checked against the new scope.
+            boolean keepsScope = now.scope().equals(hook.scope());
             hook = now;
-            waiting = waiting.filter(next -> now.wants(next.event().name()));
+            waiting =
+                    waiting.filter(next -> keepsScope && now.wants(next.event().name()));
             failures = 0;
             notBeforeNanos = nowNanos;
         }

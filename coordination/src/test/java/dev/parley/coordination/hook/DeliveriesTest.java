@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.Event.Scope;
+import dev.parley.store.command.HookScope;
 import dev.parley.store.view.Hooks.Hook;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,7 @@ final class DeliveriesTest {
     private long now;
 
     private static Hook hook(String id, String host, int priority) {
-        return new Hook(id, "*", "http://" + host + "/", priority, 1, 1);
+        return new Hook(id, "*", "http://" + host + "/", priority, HookScope.UNLIMITED, 1, 1);
     }
 
     private static Event event(int number) {
@@ -146,7 +147,8 @@ final class DeliveriesTest {
         offer(1);
         hooks();
         assertEquals(List.of(), deliveries.next(now).send());
-        deliveries.hooks(Scope.NODE, List.of(new Hook("a", "*", "http://a/", 0, 2, 2)), hook -> 40, now);
+        deliveries.hooks(
+                Scope.NODE, List.of(new Hook("a", "*", "http://a/", 0, HookScope.UNLIMITED, 2, 2)), hook -> 40, now);
         assertEquals(40, deliveries.idle(Scope.NODE).getFirst().position());
     }
 
@@ -156,7 +158,8 @@ final class DeliveriesTest {
         offer(1);
         RetryQueue line = deliveries.next(now).send().getFirst();
         fail(line);
-        deliveries.hooks(Scope.NODE, List.of(new Hook("a", "*", "http://new/", 0, 1, 2)), hook -> 0, now);
+        deliveries.hooks(
+                Scope.NODE, List.of(new Hook("a", "*", "http://new/", 0, HookScope.UNLIMITED, 1, 2)), hook -> 0, now);
         assertEquals(List.of(line), deliveries.next(now).send());
         assertEquals("new:80", line.target().orElseThrow().toString());
     }

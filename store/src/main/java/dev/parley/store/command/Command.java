@@ -132,7 +132,7 @@ public sealed interface Command {
 
     /** On behalf of the cluster itself. */
     sealed interface SystemCommand extends Command
-            permits MemberCommand, LeaderCommand, PlacementCommand, LivenessCommand {
+            permits MemberCommand, LeaderCommand, PlacementCommand, LivenessCommand, RecordHookResult {
         @Override
         default Space space() {
             return Space.NONE;

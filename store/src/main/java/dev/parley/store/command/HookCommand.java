@@ -16,25 +16,62 @@ public sealed interface HookCommand extends Command.Conditional {
         return List.of();
     }
 
-    /**
-     * Makes a hook, or changes it.
-     *
-     * @param priority 0 to {@link Limits#HOOK_PRIORITY_MAX}
-     */
+    /** Creates or changes a hook. */
+    sealed interface Save extends HookCommand {
+        String id();
+
+        /** The names of events, separated by commas, or {@code *}. */
+        String event();
+
+        String url();
+
+        int priority();
+
+        HookScope scope();
+
+        /** Chooses the oldest command that can express the hook, so that simple hooks can be saved during an upgrade. */
+        static Save of(String id, String event, String url, int priority, HookScope scope) {
+            return scope.isLimited() || event.contains(",")
+                    ? new PutFilteredHook(id, event, url, priority, scope)
+                    : new PutHook(id, event, url, priority);
+        }
+    }
+
+    private static void checkBounds(String id, String event, String url, int priority) {
+        Bounds.name(id);
+        Bounds.text("event", event);
+        Bounds.text("url", url);
+        Bounds.within("priority", priority, 0, Limits.HOOK_PRIORITY_MAX);
+    }
+
+    /** Saves a hook for one event or for {@code *}. */
     @StoredAs(54)
-    record PutHook(String id, String event, String url, int priority) implements HookCommand {
+    record PutHook(String id, String event, String url, int priority) implements Save {
         public PutHook {
-            Bounds.name(id);
-            Bounds.text("event", event);
-            Bounds.text("url", url);
-            if (priority < 0 || priority > Limits.HOOK_PRIORITY_MAX) {
-                throw new IllegalArgumentException("priority must be 0 to " + Limits.HOOK_PRIORITY_MAX);
-            }
+            checkBounds(id, event, url, priority);
+        }
+
+        @Override
+        public HookScope scope() {
+            return HookScope.UNLIMITED;
         }
 
         @Override
         public int sinceLevel() {
             return event.equals(CONFIG_CHANGED) ? EntryCodec.LEVEL_OF_APP_CONFIG : EntryCodec.LOWEST_LEVEL;
+        }
+    }
+
+    /** Saves a hook that has a list of events or a limited scope. */
+    @StoredAs(152)
+    record PutFilteredHook(String id, String event, String url, int priority, HookScope scope) implements Save {
+        public PutFilteredHook {
+            checkBounds(id, event, url, priority);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TEAMS;
         }
     }
 

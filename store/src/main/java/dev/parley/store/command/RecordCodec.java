@@ -50,6 +50,7 @@ final class RecordCodec {
             Map.entry(ProtectedScope.class, ProtectedScope::read),
             Map.entry(ProtectedScope.Selection.class, ProtectedScope.Selection::read),
             Map.entry(ProtectionPolicy.class, ProtectionPolicy::read),
+            Map.entry(HookScope.class, HookScope::read),
             Map.entry(TrialStatus.class, TrialStatus::read),
             Map.entry(QueryResult.class, QueryResult::read),
             Map.entry(RolloutCommand.Wish.class, in -> RolloutCommand.Wish.ofCode(in.u8())),
@@ -129,6 +130,7 @@ final class RecordCodec {
             case ProtectedScope.Selection selection -> selection.writeTo(out);
             case ProtectionPolicy policy -> policy.writeTo(out);
             case RolloutPlan plan -> plan.writeTo(out);
+            case HookScope scope -> scope.writeTo(out);
             case TrialStatus status -> out.u8(status.ordinal());
             case QueryResult result -> result.writeTo(out);
             case RolloutCommand.Wish wish -> out.u8(wish.code());

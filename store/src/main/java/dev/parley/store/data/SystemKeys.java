@@ -122,6 +122,7 @@ public final class SystemKeys {
     public static final Bytes TOKEN_SWEEP = Bytes.utf8("token-sweep");
     public static final Bytes HOOK_COUNT = Bytes.utf8("hooks");
     public static final Bytes HOOKS_TOLD = Bytes.utf8("hook-told/");
+    public static final Bytes HOOK_RESULTS = Bytes.utf8("hook-result/");
     public static final Bytes GAPS = Bytes.utf8("gap/");
     public static final Bytes OPEN = Bytes.utf8("open/");
     public static final Bytes ASKS = Bytes.utf8("asks");
@@ -370,6 +371,10 @@ public final class SystemKeys {
 
     public static Bytes event(long sequence) {
         return numbered(EVENTS, sequence);
+    }
+
+    public static Bytes hookResult(String id) {
+        return named(HOOK_RESULTS, id);
     }
 
     public static Bytes hookNotified(String id) {

@@ -5,6 +5,7 @@ import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
@@ -23,13 +24,13 @@ final class HookHandler {
 
     static Outcome decide(BatchContext run, String author, HookCommand command, Precondition precondition) {
         return switch (command) {
-            case HookCommand.PutHook put -> put(run, author, put, precondition);
+            case HookCommand.Save put -> put(run, author, put, precondition);
             case HookCommand.DeleteHook delete -> delete(run, author, delete, precondition);
         };
     }
 
     /** A new one is notified of what happens from now on; a changed one goes on where it was, and belongs to whoever changed it. */
-    private static Outcome put(BatchContext run, String author, HookCommand.PutHook put, Precondition precondition) {
+    private static Outcome put(BatchContext run, String author, HookCommand.Save put, Precondition precondition) {
         long former = revision(run, put.id());
         boolean isNew = former == 0;
         long count = Hooks.count(run.map());
@@ -46,6 +47,7 @@ final class HookHandler {
             SystemKeys.putNumber(run.map(), SystemKeys.HOOK_COUNT, count + 1);
             SystemKeys.putNumber(run.map(), SystemKeys.hookNotified(put.id()), ClusterEvents.next(run.map()) - 1);
         }
+        forgetResult(run, put.id());
         run.disown(AccessKind.HOOK, put.id());
         run.own(AccessKind.HOOK, put.id());
         run.commit(author, List.of(new Change(Keyspace.HOOK, key)));
@@ -70,6 +72,7 @@ final class HookHandler {
         }
         run.map().put(Keyspace.HOOK, key, new Version.Tombstone(run.nextRevision()));
         run.map().removeCell(SystemKeys.hookNotified(delete.id()));
+        forgetResult(run, delete.id());
         run.disown(AccessKind.HOOK, delete.id());
         SystemKeys.putNumber(run.map(), SystemKeys.HOOK_COUNT, Hooks.count(run.map()) - 1);
         run.commit(author, List.of(new Change(Keyspace.HOOK, key)));
@@ -86,5 +89,21 @@ final class HookHandler {
         }
         SystemKeys.putNumber(run.map(), SystemKeys.hookNotified(notified.id()), notified.sequence());
         return new Outcome.Acknowledged();
+    }
+
+    static Outcome recordResult(BatchContext run, RecordHookResult command) {
+        long current = revision(run, command.id());
+        if (current == 0 || current != command.revision()) {
+            return new Outcome.Superseded("hook " + command.id() + " has changed since it was called");
+        }
+        var result = new Hooks.LastResult(run.atMillis(), run.node(), command.event(), command.error());
+        run.map().putCell(SystemKeys.hookResult(command.id()), result.encode());
+        return new Outcome.Acknowledged();
+    }
+
+    private static void forgetResult(BatchContext run, String id) {
+        if (Hooks.lastResult(run.map(), id).isPresent()) {
+            run.map().removeCell(SystemKeys.hookResult(id));
+        }
     }
 }

@@ -61,6 +61,7 @@ public final class RestoreCleanup {
             SystemKeys.CAUSES,
             SystemKeys.EVENT_RING,
             SystemKeys.EVENTS,
+            SystemKeys.HOOK_RESULTS,
             SystemKeys.HOOKS_TOLD);
 
     private RestoreCleanup() {}

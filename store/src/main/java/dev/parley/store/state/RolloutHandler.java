@@ -3,7 +3,6 @@ package dev.parley.store.state;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.LeaderCommand;
-import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
@@ -40,7 +39,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -417,15 +415,17 @@ final class RolloutHandler {
                 new Field(
                         "stage",
                         rollout.begun().size() + "/" + rollout.plan().stages().size()),
-                new Field(
-                        "paths",
-                        rollout.paths().stream()
-                                .limit(PATHS_TOLD_MAX)
-                                .map(Key::toString)
-                                .collect(Collectors.joining(" ")))));
+                ConfigEvents.paths(rollout.paths(), PATHS_TOLD_MAX)));
         if (!rollout.reason().isEmpty()) {
             data.add(new Field("reason", rollout.reason()));
         }
-        run.addEvent(event, "", LivenessCommand.Origin.NONE, data.toArray(Field[]::new));
+        ConfigEvents.add(
+                run,
+                event,
+                ConfigEvents.touching(rollout.paths()),
+                data,
+                ConfigEvents.count(rollout.paths()),
+                new Field("author", rollout.author()),
+                new Field("comment", rollout.comment()));
     }
 }

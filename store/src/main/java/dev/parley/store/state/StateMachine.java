@@ -23,6 +23,7 @@ import dev.parley.store.command.PlacementCommand;
 import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.QuotaCommand;
+import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
@@ -204,6 +205,7 @@ public final class StateMachine {
         return switch (command) {
             case MemberCommand member -> MemberHandler.decide(run, member);
             case PlacementCommand placement -> PlacementHandler.decide(run, placement);
+            case RecordHookResult result -> HookHandler.recordResult(run, result);
             case LivenessCommand liveness -> LivenessHandler.decide(run, liveness);
             case LeaderCommand leader ->
                 Leadership.refusal(run.map(), leader.epoch())

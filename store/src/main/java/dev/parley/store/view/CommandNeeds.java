@@ -71,7 +71,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case EmergencyOverride override -> ofEmergency(of(override.command()));
             case ProcessCommand process -> of(process);
             // A hook is told of the whole cluster, so whoever makes one must be allowed to read that.
-            case HookCommand.PutHook put ->
+            case HookCommand.Save put ->
                 List.of(Need.of(Verb.MANAGE, AccessKind.HOOK, put.id()), Need.ofCluster(Verb.READ));
             case HookCommand.DeleteHook delete when isOwn(AccessKind.HOOK, delete.id()) -> List.of();
             case HookCommand.DeleteHook delete -> List.of(Need.of(Verb.MANAGE, AccessKind.HOOK, delete.id()));

@@ -4,6 +4,7 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.HookScope;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
@@ -20,19 +21,67 @@ import java.util.Optional;
 
 /** Who is told of events by HTTP, read from any view. */
 public final class Hooks {
+    /**
+     * The internal field of a cluster event that lists the limited hooks whose scope the event touches. The state machine decides this,
+     * because the event keeps only the first few of its paths.
+     */
+    public static final String IN_SCOPE_FIELD = "hooks_in_scope";
+
     private Hooks() {}
 
     /**
-     * @param event its name; {@code *} is every one except {@link HookCommand#CONFIG_CHANGED}
+     * @param event names separated by commas, or {@code *}, which includes {@link HookCommand#CONFIG_CHANGED} only in a limited scope
      * @param url that gets it
      * @param priority higher ones are told first
      * @param created revision that made it
      * @param revision that changed it last
      */
-    public record Hook(String id, String event, String url, int priority, long created, long revision) {
-        public boolean wants(String eventName) {
-            return event.equals(eventName) || event.equals("*") && !eventName.equals(HookCommand.CONFIG_CHANGED);
+    public record Hook(
+            String id, String event, String url, int priority, HookScope scope, long created, long revision) {
+        public List<String> events() {
+            return List.of(event.split(",", -1));
         }
+
+        public boolean wants(String eventName) {
+            if (!event.equals("*")) {
+                return events().contains(eventName);
+            }
+            return scope.isLimited() ? HookScope.appliesTo(eventName) : !eventName.equals(HookCommand.CONFIG_CHANGED);
+        }
+
+        public boolean wants(ClusterEvents.ClusterEvent candidate) {
+            return wants(candidate.name()) && (!scope.isLimited() || isListedIn(candidate));
+        }
+
+        private boolean isListedIn(ClusterEvents.ClusterEvent candidate) {
+            return candidate.data().stream()
+                    .filter(field -> field.name().equals(IN_SCOPE_FIELD))
+                    .anyMatch(field -> List.of(field.value().split(" ", -1)).contains(id));
+        }
+    }
+
+    /**
+     * How the last call of a hook ended.
+     *
+     * @param node that made the call
+     * @param error empty if the receiver accepted the event
+     */
+    public record LastResult(long atMillis, String node, String event, String error) {
+        public Bytes encode() {
+            return new BinaryWriter(128)
+                    .i64(atMillis)
+                    .text(node)
+                    .text(event)
+                    .text(error)
+                    .toBytes();
+        }
+    }
+
+    /** Empty if the hook has not been called since it was saved. */
+    public static Optional<LastResult> lastResult(MapView view, String id) {
+        return view.cell(SystemKeys.hookResult(id))
+                .map(BinaryReader::new)
+                .map(in -> new LastResult(in.i64(), in.text(), in.text(), in.text()));
     }
 
     /** All of them, in the order of their ids; at most {@link Limits#HOOKS_MAX}. */
@@ -71,16 +120,24 @@ public final class Hooks {
         return SystemKeys.number(view, SystemKeys.HOOK_COUNT, 0);
     }
 
-    public static Bytes encode(HookCommand.PutHook put) {
-        return new BinaryWriter(128)
-                .text(put.event())
-                .text(put.url())
-                .i32(put.priority())
-                .toBytes();
+    public static Bytes encode(HookCommand.Save put) {
+        BinaryWriter out =
+                new BinaryWriter(128).text(put.event()).text(put.url()).i32(put.priority());
+        if (put.scope().isLimited()) {
+            put.scope().writeTo(out);
+        }
+        return out.toBytes();
     }
 
     private static Hook decode(String id, Version.Live live) {
         BinaryReader in = new BinaryReader(live.value());
-        return new Hook(id, in.text(), in.text(), in.i32(), live.createRevision(), live.modRevision());
+        return new Hook(
+                id,
+                in.text(),
+                in.text(),
+                in.i32(),
+                in.isAtEnd() ? HookScope.UNLIMITED : HookScope.read(in),
+                live.createRevision(),
+                live.modRevision());
     }
 }

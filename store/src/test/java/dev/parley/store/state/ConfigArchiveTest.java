@@ -208,11 +208,12 @@ final class ConfigArchiveTest {
                 List.of(
                         new ClusterEvents.Field("revision", Long.toString(script.revision())),
                         new ClusterEvents.Field("count", "10000"),
-                        new ClusterEvents.Field("paths", twenty)),
+                        new ClusterEvents.Field("paths", twenty),
+                        new ClusterEvents.Field("comment", "why")),
                 announcements().getFirst().data());
 
         long rollout = Rollouts.underWay(script.map).getFirst();
         script.run(new RolloutCommand.SteerRollout(rollout, RolloutCommand.Wish.FINISH, ""));
-        assertEquals("b", announcements().getLast().data().getLast().value());
+        assertEquals("b", announcements().getLast().data().get(2).value());
     }
 }

@@ -8,6 +8,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.Command.Precondition.Match;
 import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.HookScope;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
@@ -49,7 +50,9 @@ final class HookHandlerTest {
         assertEquals(new Outcome.HookStored(2, false), put("a", "*", 6));
         put("b", "node_left", 0);
         assertEquals(
-                List.of(new Hook("a", "*", URL, 6, 1, 2), new Hook("b", "node_left", URL, 0, 3, 3)),
+                List.of(
+                        new Hook("a", "*", URL, 6, HookScope.UNLIMITED, 1, 2),
+                        new Hook("b", "node_left", URL, 0, HookScope.UNLIMITED, 3, 3)),
                 Hooks.all(script.map, 3));
         assertTrue(hook("a").wants("anything"));
         assertTrue(!hook("b").wants("node_joined"));

@@ -101,6 +101,7 @@ final class CommandTree {
         all.put("lease", () -> LeaseCommands.line(terminal));
         all.put("election", () -> ElectionCommands.line(terminal));
         all.put("events", () -> new EventsCommand(terminal));
+        all.put("hook", () -> HookCommands.line(terminal));
         all.put("status", () -> new StatusCommand(terminal));
         all.put("doctor", () -> new DoctorCommand(terminal));
         all.put("members", () -> MembersCommands.line(terminal));

@@ -17,6 +17,7 @@ import dev.parley.http.TestPorts;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
+import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica.Result;
 import java.io.IOException;
@@ -614,6 +615,23 @@ final class ConsoleBrowserTest {
             assertThat(page.getByRole(AriaRole.MAIN)).containsText("shop/staging/pool");
             assertThat(page.getByRole(AriaRole.MAIN)).containsText("Only the values that you may read");
             assertThat(page.getByRole(AriaRole.MAIN)).not().containsText("shop/prod/pool");
+        }
+    }
+
+    @Test
+    void aHookIsLimitedToAProfileAndShowsItsFailure() {
+        try (TestServer server = TestServer.start()) {
+            server.node().useNewestFormat();
+            page.navigate("http://127.0.0.1:" + server.port() + "/console/messages?view=hooks");
+            button("New hook").click();
+            dialog().getByLabel(Pattern.compile("^Name")).fill("chat");
+            dialog().getByLabel(Pattern.compile("^URL")).fill("http://127.0.0.1:9/key");
+            dialog().getByLabel(Pattern.compile("^Profiles")).fill("prod, eu");
+            button("Save").click();
+            assertThat(row("chat")).containsText(Pattern.compile("prod.*eu.*no result yet"));
+            var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
+            server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
+            assertThat(row("chat")).containsText("HTTP 400");
         }
     }
 

@@ -10,12 +10,15 @@ import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.command.RecordHookResult;
+import dev.parley.store.command.Submission;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,5 +99,21 @@ final class TeamCommandsTest {
     @Test
     void aStarInTheMiddleIsAnsweredWithTheRightSyntax() {
         assertContains("use 'write config@staging *'", as("admin", "role", "put", "r", "write config */staging/*"));
+    }
+
+    @Test
+    void aHookIsSavedWithWarningsAndShowsItsLastResult() {
+        as("admin", "config", "set", "orders/prod/pool", "20");
+        String url = "--url=http://127.0.0.1:9/key";
+        assertContains("manage hook chat", run(false, "developer", "hook", "put", "chat", url));
+        assertContains("will not be called", as("admin", "hook", "put", "chat", url, "--event", "breaker_opened"));
+        assertContains(
+                "no application has the profile prd", as("admin", "hook", "put", "chat", url, "--profile", "prod,prd"));
+        var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
+        server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
+        assertContains("failed: HTTP 400", as("admin", "hook", "list"));
+        assertContains("prd", as("admin", "hook", "show", "chat"));
+        as("admin", "hook", "delete", "chat");
+        assertEquals("", as("admin", "hook", "list"));
     }
 }

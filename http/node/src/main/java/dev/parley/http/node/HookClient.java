@@ -3,12 +3,17 @@ package dev.parley.http.node;
 import dev.parley.coordination.hook.HookDelivery.Message;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +25,8 @@ record HookClient(OutgoingPost outgoing) {
     private static final Logger LOG = LoggerFactory.getLogger(HookClient.class);
     private static final OutgoingPost.Patience HEAD_WITHIN = new OutgoingPost.Patience(0, Duration.ofSeconds(5));
 
-    boolean send(Message message) {
+    /** Returns why the event was not delivered, or nothing if it was. */
+    Optional<String> send(Message message) {
         try {
             var answer = outgoing.send(
                     URI.create(message.url()),
@@ -28,20 +34,30 @@ record HookClient(OutgoingPost outgoing) {
                     headers(message),
                     message.json().unsafeArray(),
                     HEAD_WITHIN);
-            if (answer.isGood()) {
-                return true;
-            }
-            notTaken(message, "HTTP " + answer.status());
+            return answer.isGood() ? Optional.empty() : notTaken(message, "HTTP " + answer.status());
         } catch (TimeoutException silence) {
-            notTaken(message, "no answer within " + HEAD_WITHIN.within().toSeconds() + " s");
+            return notTaken(message, "no answer within " + HEAD_WITHIN.within().toSeconds() + " s");
         } catch (IllegalArgumentException noUrl) {
-            notTaken(message, "no usable address"); // the URL may hold a secret
+            return notTaken(message, "no usable address"); // the URL may hold a secret
         } catch (IOException failure) {
-            notTaken(message, String.valueOf(failure));
+            return notTaken(message, describe(failure));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+            return Optional.of("the node was stopping");
         }
-        return false;
+    }
+
+    /** Users see this text, so it omits the HTTP client's own messages, which can quote the bytes of the request and the response. */
+    private static String describe(IOException failure) {
+        boolean isOwnRefusal = failure.getClass() == IOException.class && failure.getCause() == null;
+        if (isOwnRefusal
+                || failure instanceof SocketException
+                || failure instanceof SocketTimeoutException
+                || failure instanceof UnknownHostException
+                || failure instanceof SSLException) {
+            return Objects.requireNonNullElse(failure.getMessage(), "the connection failed");
+        }
+        return "the receiver sent no valid HTTP response";
     }
 
     private static Map<String, String> headers(Message message) {
@@ -53,12 +69,13 @@ record HookClient(OutgoingPost outgoing) {
         return headers;
     }
 
-    private static void notTaken(Message message, String why) {
+    private static Optional<String> notTaken(Message message, String why) {
         LOG.atWarn()
                 .addKeyValue("hook", message.hook())
                 .addKeyValue("event_id", message.event().id())
                 .addKeyValue("why", why)
                 .log("a hook did not take an event");
+        return Optional.of(why);
     }
 
     /** The trace that the event belongs to, if a request with one caused it. */

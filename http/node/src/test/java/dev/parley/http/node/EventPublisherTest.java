@@ -2,8 +2,10 @@ package dev.parley.http.node;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.event.EventLog;
@@ -12,12 +14,16 @@ import dev.parley.coordination.hook.HookDelivery;
 import dev.parley.coordination.outgoing.AddressRule;
 import dev.parley.coordination.outgoing.BodySignature;
 import dev.parley.coordination.outgoing.OutgoingPost;
+import dev.parley.http.message.JsonReader;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.command.MemberCommand;
+import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Result;
@@ -35,6 +41,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -51,6 +58,7 @@ final class EventPublisherTest {
     private final AtomicInteger refusals = new AtomicInteger();
     private final EventLog events = new EventLog("n1", "12345678", () -> 0);
     private HttpServer target;
+    private TestServer server;
     private SingleNode node;
 
     @BeforeEach
@@ -77,14 +85,15 @@ final class EventPublisherTest {
             exchange.close();
         });
         target.start();
-        node = SingleNode.start();
+        server = TestServer.start();
+        node = server.node();
         node.replica().seekLeadership(true);
         await().atMost(PATIENCE).until(() -> node.replica().status().leader());
     }
 
     @AfterEach
     void stop() {
-        node.close();
+        server.close();
         target.stop(0);
     }
 
@@ -175,6 +184,92 @@ final class EventPublisherTest {
         assertEquals(List.of("node_joined", "node_joined"), names("endless"));
     }
 
+    @Test
+    void aHookShowsItsLastResultUntilItIsSavedAgain() {
+        node.useNewestFormat();
+        hook("own", "degraded");
+        refusals.set(Integer.MAX_VALUE);
+        try (EventPublisher telling = telling("127.0.0.1")) {
+            events.add(Event.SYSTEM, "degraded", "");
+            await().atMost(PATIENCE).until(this::lastError, Optional.of("HTTP 500")::equals);
+            refusals.set(0);
+            await().atMost(PATIENCE).until(this::lastError, Optional.of("")::equals);
+        }
+        hook("own", "draining");
+        run(new RecordHookResult("own", 1, "degraded", "a late result of the former hook"));
+        assertEquals(Optional.empty(), lastError());
+    }
+
+    @Test
+    void aChatFollowsProductionThroughReviewsAFreezeAndAnEmergency() {
+        node.useNewestFormat();
+        try (EventPublisher telling = telling("127.0.0.1")) {
+            String dev = administrator("dev");
+            String lead = administrator("lead");
+            send(lead, "PUT /v1/access {'mode':'enforce'}");
+            await().atMost(PATIENCE).until(() -> server.get("/v1/status").status() == 401);
+            String url = "http://127.0.0.1:" + target.getAddress().getPort();
+            send(lead, "PUT /v1/hooks/chat {'event':'*','profiles':['prod'],'url':'" + url + "/'}");
+            send(lead, "PUT /v1/config-protections?profiles=prod {'approvals':1}");
+            for (String decision : List.of(":reject?comment=later", ":approve")) {
+                JsonNode review = send(
+                                dev,
+                                "POST /v1/config-reviews {'changes':[{'path':'shop/prod/a','value':1}],'comment':'@all'}")
+                        .json();
+                send(lead, "POST /v1/config-reviews/" + review.path("id").asText() + decision);
+            }
+            send(dev, "PUT /v1/config/shop/test/a 1");
+            send(lead, "PUT /v1/config-freezes?profiles=test,prod&comment=sale");
+            send(lead, "PUT /v1/config-freezes?prefix=shop/dev/");
+            send(dev, "PUT /v1/config/shop/prod/a?emergency=outage 2");
+            send(lead, "DELETE /v1/config-freezes?profiles=prod");
+            send(lead, "DELETE /v1/config-protections?profiles=prod");
+            await().atMost(PATIENCE).until(() -> names("chat").contains("config_unprotected"));
+        }
+        assertEquals(
+                """
+                The protection of the profile prod was set by lead.
+                Review N of shop/prod/a by dev (“＠all”) is waiting for approval.
+                lead rejected review N of shop/prod/a by dev (“＠all”): later.
+                Review N of shop/prod/a by dev (“＠all”) is waiting for approval.
+                lead approved review N of shop/prod/a by dev (“＠all”).
+                Revision N by dev changed shop/prod/a (“＠all”).
+                The profile prod was frozen by lead (“sale”).
+                dev declared an emergency to change shop/prod/a: outage.
+                Revision N by dev changed shop/prod/a.
+                The profile prod was unfrozen by lead.
+                The protection of the profile prod was removed by lead.
+                """,
+                received.stream()
+                        .distinct()
+                        .map(each -> JsonReader.stored(Bytes.utf8(each.body()))
+                                        .path("text")
+                                        .asText() + "\n")
+                        .collect(Collectors.joining())
+                        .replaceAll("\\d+", "N"));
+        assertFalse(received.toString().contains(Hooks.IN_SCOPE_FIELD));
+    }
+
+    /** Creates a user, and returns the header with its token. */
+    private String administrator(String name) {
+        server.put("/v1/access/users/" + name, "{\"roles\":[\"root\"]}");
+        HttpReply token = server.post("/v1/access/tokens", "{\"user\":\"" + name + "\"}");
+        return "Authorization: Bearer " + token.json().path("token").asText();
+    }
+
+    private HttpReply send(String user, String request) {
+        String[] parts = (request.replace('\'', '"') + " ").split(" ", 3);
+        HttpReply reply = server.send(parts[0], parts[1], parts[2], user);
+        assertEquals(2, reply.status() / 100, reply::toString);
+        return reply;
+    }
+
+    private Optional<String> lastError() {
+        try (var view = node.replica().view().orElseThrow()) {
+            return Hooks.lastResult(view, "own").map(Hooks.LastResult::error);
+        }
+    }
+
     private boolean isAllTold() {
         try (var view = node.replica().view().orElseThrow()) {
             return Hooks.notified(view, "joins") == ClusterEvents.next(view) - 1;
@@ -189,7 +284,7 @@ final class EventPublisherTest {
         var parts = new HookDelivery.Parts(
                 node.replica(),
                 events,
-                message -> sent.incrementAndGet() > 0,
+                message -> Optional.of("call " + sent.incrementAndGet()),
                 host -> asked.incrementAndGet() < 0,
                 event -> Bytes.EMPTY,
                 System::nanoTime);

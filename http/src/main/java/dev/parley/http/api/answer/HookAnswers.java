@@ -2,21 +2,25 @@ package dev.parley.http.api.answer;
 
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.HookScope;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Hooks.Hook;
+import java.util.Optional;
 
 /** Writes hooks as JSON, and the answers to commands about them for {@link Outcomes}. */
 public final class HookAnswers {
     private HookAnswers() {}
 
-    static Answer stored(Outcome.HookStored stored, HookCommand.PutHook put) {
+    static Answer stored(Outcome.HookStored stored, HookCommand.Save put) {
         JsonWriter json = new JsonWriter(256);
         fields(json, put.id(), put.event(), put.url(), put.priority(), stored.revision());
+        write(json, put.scope());
         json.end();
         Answer answer = Answer.json(stored.created() ? 201 : 200, json)
                 .revision(stored.revision())
@@ -24,13 +28,35 @@ public final class HookAnswers {
         return stored.created() ? answer.header("Location", "/v1/hooks/" + put.id()) : answer;
     }
 
-    /** @param view that shows the hook at this revision */
-    public static void write(JsonWriter json, Hook hook, MapView view, long revision) {
+    /** @param silence why the hook is not being called */
+    public static void write(JsonWriter json, Hook hook, MapView view, Optional<String> silence) {
         fields(json, hook.id(), hook.event(), hook.url(), hook.priority(), hook.revision());
+        write(json, hook.scope());
         Access.ownerOf(view, AccessKind.HOOK, hook.id())
                 .ifPresent(user -> json.name("user").text(user));
-        Hooks.silence(view, hook.id(), revision)
-                .ifPresent(why -> json.name("silent").text(why));
+        silence.ifPresent(why -> json.name("silent").text(why));
+        Hooks.lastResult(view, hook.id()).ifPresent(result -> write(json.name("last_result"), result));
+        json.end();
+    }
+
+    private static void write(JsonWriter json, HookScope scope) {
+        if (!scope.prefix().isEmpty()) {
+            json.name("prefix").text(scope.prefix());
+        }
+        if (!scope.profiles().isEmpty()) {
+            json.name("profiles").array();
+            scope.profiles().forEach(json::text);
+            json.endArray();
+        }
+    }
+
+    private static void write(JsonWriter json, Hooks.LastResult result) {
+        json.object().name("delivered").bool(result.error().isEmpty());
+        json.name("at").text(Times.format(result.atMillis()));
+        json.name("node").text(result.node()).name("event").text(result.event());
+        if (!result.error().isEmpty()) {
+            json.name("error").text(result.error());
+        }
         json.end();
     }
 

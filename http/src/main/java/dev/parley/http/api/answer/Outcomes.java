@@ -93,7 +93,7 @@ public final class Outcomes {
             case Outcome.ReviewStored stored -> Answer.of(204).revision(revision);
             case Outcome.SchemaStored stored ->
                 ConfigAnswers.schemaStored(stored, (ConfigCommand.PutSchema) asked.unconditional());
-            case Outcome.HookStored stored -> HookAnswers.stored(stored, (HookCommand.PutHook) asked.unconditional());
+            case Outcome.HookStored stored -> HookAnswers.stored(stored, (HookCommand.Save) asked.unconditional());
             case Outcome.QuotaStored stored ->
                 QuotaAnswers.stored(stored, (QuotaCommand.PutQuota) asked.unconditional());
             case Outcome.ConfigReported reported ->

@@ -33,7 +33,7 @@ public final class EventJson {
         json.name("correlation_id").text(event.correlation());
         json.name("data").object();
         event.data().forEach(field -> write(json.name(field.name()), field));
-        json.end().end();
+        json.end().name("text").text(EventSentences.of(event)).end();
     }
 
     private static void write(JsonWriter json, Field field) {

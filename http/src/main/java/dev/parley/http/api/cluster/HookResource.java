@@ -14,6 +14,7 @@ import dev.parley.http.api.resource.Resource;
 import dev.parley.http.api.resource.Route;
 import dev.parley.http.api.resource.RouteRights;
 import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
@@ -27,17 +28,23 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.HookCommand;
+import dev.parley.store.command.HookScope;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Hooks;
 import dev.parley.store.view.Hooks.Hook;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** {@code /v1/hooks}: who is told of events by HTTP. */
 public final class HookResource implements Resource {
@@ -51,13 +58,15 @@ public final class HookResource implements Resource {
             ? List.of(Need.of(Verb.MANAGE, AccessKind.HOOK, ResourceNames.ofPath(id)), Need.ofCluster(Verb.READ))
             : List.of());
 
-    private static final List<String> FIELDS = List.of("event", "url", "priority");
+    private static final List<String> FIELDS = List.of("event", "url", "priority", "prefix", "profiles");
 
     private final List<String> hosts;
+    private final HookDiagnosis diagnosis;
 
     /** @param hosts that hooks may be sent to */
-    public HookResource(List<String> hosts) {
+    public HookResource(List<String> hosts, Supplier<AddressRule> destinations) {
         this.hosts = hosts;
+        this.diagnosis = new HookDiagnosis(hosts, destinations);
     }
 
     @Override
@@ -76,8 +85,7 @@ public final class HookResource implements Resource {
         try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(512);
             json.object().name("hooks").array();
-            Hooks.all(read.view(), read.revision())
-                    .forEach(hook -> HookAnswers.write(json, hook, read.view(), read.revision()));
+            write(json, Hooks.all(read.view(), read.revision()), read);
             json.endArray().name("revision").number(read.revision());
             return read.mark(Answer.json(200, json.end()));
         }
@@ -96,8 +104,17 @@ public final class HookResource implements Resource {
                 throw read.mark(Outcomes.problem(new Outcome.HookUnknown(id), read.revision(), Outcomes.Asked.NOTHING));
             }
             JsonWriter json = new JsonWriter(256);
-            HookAnswers.write(json, hook.get(), read.view(), read.revision());
+            write(json, List.of(hook.get()), read);
             return read.mark(Answer.json(200, json).etag(hook.get().revision()));
+        }
+    }
+
+    private void write(JsonWriter json, List<Hook> hooks, OpenRead read) {
+        Map<String, String> obstacles = diagnosis.obstacles(hooks);
+        for (Hook hook : hooks) {
+            Optional<String> silence = Hooks.silence(read.view(), hook.id(), read.revision())
+                    .or(() -> Optional.ofNullable(obstacles.get(hook.id())));
+            HookAnswers.write(json, hook, read.view(), silence);
         }
     }
 
@@ -122,22 +139,58 @@ public final class HookResource implements Resource {
         return companions.write(request.replica(), command, request, content, timeout);
     }
 
-    private HookCommand.PutHook hook(String id, JsonObject body) {
+    private HookCommand.Save hook(String id, JsonObject body) {
         body.only(FIELDS);
         int priority =
                 body.number("priority", 0, Limits.HOOK_PRIORITY_MAX).orElse(0L).intValue();
-        return new HookCommand.PutHook(id, event(body), url(body), priority);
+        HookScope scope = scope(body);
+        return HookCommand.Save.of(id, events(body, scope), url(body), priority, scope);
     }
 
-    private static String event(JsonObject body) {
-        String event = body.requiredText("event");
-        if (!event.equals("*") && !Event.NAMES_FOR_HOOKS.contains(event)) {
+    private static HookScope scope(JsonObject body) {
+        String prefix = body.text("prefix").orElse("");
+        if (prefix.contains("*") || Bytes.utf8(prefix).size() > Key.SIZE_BYTES_MAX) {
+            throw Problem.field("/prefix", "prefix must be the beginning of a path, such as orders/, without a star.");
+        }
+        List<String> profiles = body.texts("profiles", Limits.LABELS_MAX);
+        for (int i = 0; i < profiles.size(); i++) {
+            if (!ProfilePaths.isProfile(profiles.get(i))) {
+                throw Problem.field("/profiles/" + i, "A profile must be " + LayerNames.RULE + ".");
+            }
+            if (!ProfilePaths.mayFeed(profiles.get(i), Bytes.utf8(prefix))) {
+                throw Problem.field(
+                        "/prefix", "No path with this prefix belongs to the profile " + profiles.get(i) + ".");
+            }
+        }
+        return new HookScope(prefix, profiles);
+    }
+
+    private static String events(JsonObject body, HookScope scope) {
+        List<String> events = Stream.of(body.requiredText("event").split(",", Event.NAMES_FOR_HOOKS.size() + 1))
+                .map(String::strip)
+                .distinct()
+                .toList();
+        if (!events.equals(List.of("*"))) {
+            events.forEach(event -> checkEvent(event, scope));
+        }
+        return String.join(",", events);
+    }
+
+    private static void checkEvent(String event, HookScope scope) {
+        if (event.equals("*")) {
+            throw Problem.field("/event", "* cannot be combined with other events.");
+        }
+        if (!Event.NAMES_FOR_HOOKS.contains(event)) {
             String hint = Nearest.hint(event, Event.NAMES_FOR_HOOKS);
             throw Problem.field(
                     "/event",
                     "event must be the name of an event, such as node_left, or *" + (hint.isEmpty() ? "." : hint));
         }
-        return event;
+        if (scope.isLimited() && !HookScope.appliesTo(event)) {
+            throw Problem.field(
+                    "/event",
+                    event + " is not about the configuration, so a hook with a prefix or profiles never gets it.");
+        }
     }
 
     private String url(JsonObject body) {

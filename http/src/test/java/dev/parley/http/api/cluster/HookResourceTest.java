@@ -83,6 +83,12 @@ final class HookResourceTest {
         '{"event":"Node-Left","url":"http://127.0.0.1/"}', /event
         '{"event":"node_fell","url":"http://127.0.0.1/"}', /event
         '{"event":"","url":"http://127.0.0.1/"}', /event
+        '{"event":"node_left,","url":"http://127.0.0.1/"}', /event
+        '{"event":"node_left,*","url":"http://127.0.0.1/"}', /event
+        '{"event":"node_left","url":"http://127.0.0.1/","profiles":["prod"]}', /event
+        '{"event":"*","url":"http://127.0.0.1/","profiles":["a/b"]}', /profiles/0
+        '{"event":"*","url":"http://127.0.0.1/","prefix":"*/prod/"}', /prefix
+        '{"event":"*","url":"http://127.0.0.1/","prefix":"shop/dev/","profiles":["prod"]}', /prefix
         '{"event":"*"}', /url
         '{"event":"*","url":"nowhere"}', /url
         '{"event":"*","url":"ftp://127.0.0.1/"}', /url

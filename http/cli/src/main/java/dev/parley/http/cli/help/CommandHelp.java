@@ -26,7 +26,7 @@ public final class CommandHelp {
     private static final List<Group> GROUPS = List.of(
             new Group("Run nodes", "dev", "cluster", "node"),
             new Group("Use the store", "kv", "config", "run", "lease", "lock", "locks", "election", "process"),
-            new Group("See how it is", "status", "doctor", "events", "members", "verify", "prove", "bench"),
+            new Group("See how it is", "status", "doctor", "events", "hook", "members", "verify", "prove", "bench"),
             new Group(
                     "Decide who may do what",
                     "login",

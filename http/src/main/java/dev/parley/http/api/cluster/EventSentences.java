@@ -1,0 +1,143 @@
+package dev.parley.http.api.cluster;
+
+import dev.parley.coordination.event.Event;
+import dev.parley.http.message.Numbers;
+import dev.parley.store.data.Texts;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Describes each event in one sentence, which chats and the console show. */
+final class EventSentences {
+    /** Each line has an event's name and its template. A part in square brackets is omitted if its value is empty. */
+    static final Map<String, String> TEMPLATES = """
+            node_joined            Node {node} joined the cluster with version {version}
+            node_left              Node {node} left the cluster[ because {departure}]
+            node_suspected         Node {peer} stopped responding to node {node}
+            node_unsuspected       Node {peer} responds to node {node} again
+            cluster_formed         The cluster formed with {size}
+            leader_elected         Node {leader} became the leader
+            leader_lost            Node {leader} is no longer the leader[ because {departure}]
+            process_registered     The process {name} was registered
+            process_started        The process {name} started[ on node {node}]
+            process_restarted      The process {name} restarted[ on node {node}], and has now restarted {restarts}
+            process_migrated       The process {name} moved from node {from} to node {node}
+            process_failed         The process {name} failed[ on node {node}][: {reason}]
+            process_finished       The process {name} finished[ on node {node}]
+            process_stopped        The process {name} stopped[ on node {node}]
+            redistribution_begun   The cluster began to redistribute {instances}
+            redistribution_ended   The cluster finished redistributing processes
+            rollout_started        Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] started
+            rollout_stage          Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] reached stage {stage}
+            rollout_paused         Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] was paused at stage {stage}[: {reason}]
+            rollout_continued      Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] continued at stage {stage}
+            rollout_finished       Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] finished
+            rollout_stopped        Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] was stopped at stage {stage}[: {reason}]
+            config_changed         Revision {revision}[ by {author}] changed {paths}[ (“{comment}”)]
+            review_opened          Review {review} of {paths}[ by {author}][ (“{comment}”)] is waiting for approval
+            review_approved        {user} approved review {review} of {paths}[ by {author}][ (“{comment}”)]
+            review_rejected        {user} rejected review {review} of {paths}[ by {author}][ (“{comment}”)][: {reason}]
+            config_protected       The protection of the {scope} was set[ by {author}]
+            config_unprotected     The protection of the {scope} was removed[ by {author}]
+            config_frozen          The {scope} was frozen[ by {author}][ (“{comment}”)]
+            config_unfrozen        The {scope} was unfrozen[ by {author}]
+            config_emergency       {author} declared an emergency to change {paths}[ (“{comment}”)][: {reason}]
+            digest_differs         Node {node} found that the nodes hold different data[: {what}]
+            history_conflict       Node {node} found a conflict between two histories[: {what}]
+            certificate_renewed    Node {node} loaded a new certificate, which expires at {expires}
+            certificate_refused    Node {node} refused a new certificate[: {why}]
+            initialization_started Node {node} began to start up
+            system_ready           Node {node} is ready
+            degraded               Node {node} is degraded because one of its components has failed
+            draining               Node {node} is draining, and accepts no new work
+            subsystem_starting     The {subsystem} component of node {node} is starting
+            subsystem_ready        The {subsystem} component of node {node} is ready
+            subsystem_failed       The {subsystem} component of node {node} failed[: {reason}]
+            subsystem_stopped      The {subsystem} component of node {node} stopped
+            breaker_opened         Node {node} paused its hook deliveries to {target} because they keep failing
+            breaker_half_opened    Node {node} is retrying a hook delivery to {target}
+            breaker_closed         Node {node} resumed its hook deliveries to {target}
+            queue_raised           Node {node} is holding back events[ while {hold}]
+            queue_lowered          Node {node} released events that it was holding back[ because {release}]
+            """.lines()
+            .map(line -> line.split(" +", 2))
+            .collect(Collectors.toUnmodifiableMap(line -> line[0], line -> line[1]));
+
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{(?<required>\\w+)}|\\[(?<before>[^{]*)\\{(?<optional>\\w+)}(?<after>[^]]*)]");
+    private static final int VALUE_CHARS_MAX = 500;
+    private static final int PATHS_MAX = 5;
+
+    private static final Map<String, String> DEPARTURES = Map.of(
+            "graceful",
+            "it shut down",
+            "expired",
+            "it stopped responding",
+            "removed",
+            "it was removed",
+            "resigned",
+            "it resigned",
+            "superseded",
+            "another node was elected");
+    private static final Map<String, String> HOLDS = Map.of(
+            "redistribution",
+            "processes move between nodes",
+            "draining",
+            "it drains",
+            "snapshot",
+            "it copies the tables of another node");
+    private static final Map<String, String> RELEASES =
+            Map.of("full", "too many were waiting", "timeout", "they had waited too long");
+
+    private EventSentences() {}
+
+    static String of(Event event) {
+        String template = TEMPLATES.getOrDefault(event.name(), "The event {event} occurred[ on node {node}]");
+        String sentence = PLACEHOLDER.matcher(template).replaceAll(part -> {
+            boolean isRequired = part.group("required") != null;
+            String value =
+                    Texts.shortened(value(event, part.group(isRequired ? "required" : "optional")), VALUE_CHARS_MAX);
+            return Matcher.quoteReplacement(
+                    isRequired || value.isEmpty() ? value : part.group("before") + value + part.group("after"));
+        });
+        return ChatText.neutralize(sentence.endsWith(".") ? sentence : sentence + ".");
+    }
+
+    private static String value(Event event, String placeholder) {
+        String field = event.field(placeholder);
+        return switch (placeholder) {
+            case "event" -> event.name();
+            case "node" -> event.node();
+            case "peer" -> event.field("node");
+            case "size" -> counted(field, "node");
+            case "restarts" -> counted(field, "time");
+            case "instances" -> counted(field, "process instance");
+            case "stage" -> field.replace("/", " of ");
+            case "paths" -> paths(event);
+            case "scope" ->
+                event.field("profile").isEmpty()
+                        ? "prefix “" + event.field("prefix") + "”"
+                        : "profile " + event.field("profile");
+            case "departure" -> DEPARTURES.getOrDefault(event.field("reason"), event.field("reason"));
+            case "hold" -> HOLDS.getOrDefault(event.field("by"), "");
+            case "release" -> RELEASES.getOrDefault(event.field("by"), "");
+            default -> field;
+        };
+    }
+
+    private static String counted(String number, String noun) {
+        return number + " " + noun + (number.equals("1") ? "" : "s");
+    }
+
+    private static String paths(Event event) {
+        List<String> words = List.of(event.field("paths").split(" ", -1));
+        long count = Numbers.parse(event.field("count")).orElse((long) words.size());
+        if (words.size() > count) {
+            return event.field("paths"); // a path contains a space, so the list cannot be split
+        }
+        String first = words.stream().limit(PATHS_MAX).collect(Collectors.joining(", "));
+        return count > PATHS_MAX ? first + " and " + counted(Long.toString(count - PATHS_MAX), "other path") : first;
+    }
+}

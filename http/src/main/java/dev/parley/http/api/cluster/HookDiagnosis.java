@@ -1,0 +1,67 @@
+package dev.parley.http.api.cluster;
+
+import dev.parley.coordination.hook.HookTarget;
+import dev.parley.coordination.outgoing.AddressRule;
+import dev.parley.store.view.Hooks.Hook;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds the hooks that this node would never call, so that nobody has to miss an event to find out. This runs whenever hooks are shown,
+ * because a hook that worked when it was saved can be blocked later, for example when access control is enforced.
+ *
+ * @param hosts the setting {@code hooks.hosts}
+ */
+record HookDiagnosis(List<String> hosts, Supplier<AddressRule> rule) {
+    private static final long LOOKUP_TIMEOUT_SECONDS = 2;
+
+    /** Returns the reasons by the ids of their hooks. */
+    Map<String, String> obstacles(List<Hook> hooks) {
+        Map<HookTarget, CompletableFuture<Optional<String>>> refusals = new HashMap<>();
+        hooks.forEach(
+                hook -> HookTarget.of(hook.url()).ifPresent(target -> refusals.computeIfAbsent(target, this::check)));
+        Map<String, String> obstacles = new HashMap<>();
+        for (Hook hook : hooks) {
+            if (hook.events().stream().allMatch(event -> event.startsWith("breaker_"))) {
+                obstacles.put(hook.id(), "Events of the category hooks are never delivered.");
+            }
+            HookTarget.of(hook.url())
+                    .map(refusals::get)
+                    .flatMap(CompletableFuture::join)
+                    .ifPresent(reason -> obstacles.put(hook.id(), reason));
+        }
+        return obstacles;
+    }
+
+    private CompletableFuture<Optional<String>> check(HookTarget target) {
+        if (!target.isAmong(hosts)) {
+            return CompletableFuture.completedFuture(
+                    Optional.of("The setting hooks.hosts does not allow " + target + "."));
+        }
+        // A lookup cannot be interrupted, and a name server that hangs must not block the response.
+        return CompletableFuture.supplyAsync(() -> lookUp(target), Thread::startVirtualThread)
+                .completeOnTimeout(Optional.empty(), LOOKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private Optional<String> lookUp(HookTarget target) {
+        try {
+            AddressRule current = rule.get();
+            List<Optional<String>> refusals = Stream.of(InetAddress.getAllByName(target.host()))
+                    .map(address -> current.refusal(address, target.port()))
+                    .toList();
+            return refusals.contains(Optional.<String>empty())
+                    ? Optional.empty()
+                    : refusals.getFirst().map(reason -> target + " " + reason + ".");
+        } catch (UnknownHostException unknown) {
+            return Optional.of("The host name " + target.host() + " cannot be resolved.");
+        }
+    }
+}

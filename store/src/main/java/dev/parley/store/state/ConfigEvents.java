@@ -1,0 +1,47 @@
+package dev.parley.store.state;
+
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.HookScope;
+import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.data.Key;
+import dev.parley.store.view.ClusterEvents.Field;
+import dev.parley.store.view.Hooks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds events about the configuration, and addresses them to the hooks whose scope they touch. */
+final class ConfigEvents {
+    private ConfigEvents() {}
+
+    static Predicate<HookScope> touching(List<Key> paths) {
+        return scope -> paths.stream().anyMatch(scope::covers);
+    }
+
+    /** Returns the first paths as the field of an event. */
+    static Field paths(List<Key> paths, int countMax) {
+        return new Field(
+                "paths", paths.stream().limit(countMax).map(Key::toString).collect(Collectors.joining(" ")));
+    }
+
+    static Field count(List<Key> paths) {
+        return new Field("count", Integer.toString(paths.size()));
+    }
+
+    /** @param details are omitted if they are empty, and also below format level 11, where older nodes must store the same event */
+    static void add(BatchContext run, String name, Predicate<HookScope> touches, List<Field> fields, Field... details) {
+        List<Field> data = new ArrayList<>(fields);
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_TEAMS) {
+            String inScope = Hooks.all(run.unkept(), run.revision()).stream()
+                    .filter(hook -> hook.scope().isLimited() && touches.test(hook.scope()))
+                    .map(Hooks.Hook::id)
+                    .collect(Collectors.joining(" "));
+            Stream.concat(Stream.of(details), Stream.of(new Field(Hooks.IN_SCOPE_FIELD, inScope)))
+                    .filter(field -> !field.value().isEmpty())
+                    .forEach(data::add);
+        }
+        run.addEvent(name, "", LivenessCommand.Origin.NONE, data.toArray(Field[]::new));
+    }
+}
