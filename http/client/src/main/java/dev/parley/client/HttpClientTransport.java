@@ -19,12 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Sends the Java client's requests with {@link HttpClient}, which keeps connections open for later requests. */
 final class HttpClientTransport implements NodeTransport {
     private static final int ACCESS_FILE_BYTES_MAX = 64 << 10;
+    private static final Pattern JWT = Pattern.compile("e[wy][\\w-]*+\\.[\\w-]*+\\.[\\w-]*+");
 
     private final ClientSettings settings;
     private final CurrentHttpClient http;
@@ -128,9 +130,13 @@ final class HttpClientTransport implements NodeTransport {
             if (line.startsWith(beginning + "Bearer ")) {
                 return line.substring(beginning.length());
             }
+            if (JWT.matcher(line).matches()) {
+                return "Bearer " + line;
+            }
         } catch (IOException unreadable) {
             throw new ParleyException(Outcome.NOT_APPLIED, "the access file cannot be read (" + unreadable + ")");
         }
-        throw new ParleyException(Outcome.NOT_APPLIED, file + " must hold one line: " + beginning + "Bearer parley_…");
+        throw new ParleyException(
+                Outcome.NOT_APPLIED, file + " must hold one line: " + beginning + "Bearer parley_…, or a JWT");
     }
 }

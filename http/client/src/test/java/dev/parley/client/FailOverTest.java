@@ -250,8 +250,10 @@ class FailOverTest {
             keys.get("a");
             Files.writeString(access, "Authorization: Bearer parley_2_b\n");
             keys.get("a");
+            Files.writeString(access, "eyJh.eyJ_.c-2");
+            keys.get("a");
             assertEquals(
-                    List.of("Bearer parley_1_a", "Bearer parley_2_b"),
+                    List.of("Bearer parley_1_a", "Bearer parley_2_b", "Bearer eyJh.eyJ_.c-2"),
                     node.asked.stream().map(FakeNode.Asked::authorization).toList());
             assertEquals("web-17,version=3,zone=a", node.asked.get(0).client());
         }

@@ -37,6 +37,9 @@ public final class Jwt {
     private final long validFromMillis;
 
     private Jwt(JWSObject signed, Map<String, Object> claims) throws InvalidJwt {
+        if (claims.get("events") instanceof Map) { // many providers do not mark their logout tokens with a type
+            throw new InvalidJwt("The JWT reports a security event, such as a logout, and is not a credential.");
+        }
         this.signed = signed;
         this.claims = Collections.unmodifiableMap(claims);
         this.expiresAtMillis = time(claims, "exp").orElseThrow(() -> new InvalidJwt("The JWT has no expiry (exp)."));

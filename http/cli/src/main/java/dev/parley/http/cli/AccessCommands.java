@@ -91,8 +91,15 @@ final class AccessCommands {
         }
 
         final NodeAnswer putUser(String name, List<String> roles) {
-            ObjectNode body = Endpoint.JSON.createObjectNode();
-            roles.forEach(body.putArray("roles")::add);
+            return putUser(name, roles, Endpoint.JSON.createObjectNode());
+        }
+
+        /** @param binding the user's issuer and claims; a command that only changes those keeps the user's roles */
+        final NodeAnswer putUser(String name, List<String> roles, ObjectNode binding) {
+            ObjectNode body = binding.deepCopy();
+            if (!roles.isEmpty() || binding.isEmpty()) {
+                roles.forEach(body.putArray("roles")::add);
+            }
             return put("/v1/access/users/" + Endpoint.encodeName(name), body);
         }
 

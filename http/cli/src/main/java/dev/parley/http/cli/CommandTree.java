@@ -113,6 +113,7 @@ final class CommandTree {
         all.put("app", () -> UserCommands.app(terminal));
         all.put("role", () -> UserCommands.role(terminal));
         all.put("user", () -> UserCommands.user(terminal));
+        all.put("issuer", () -> IssuerCommands.issuer(terminal));
         all.put("token", () -> UserCommands.token(terminal));
         all.put("audit", () -> AuditCommands.line(terminal));
         all.put("prove", () -> new ProveCommand(terminal));

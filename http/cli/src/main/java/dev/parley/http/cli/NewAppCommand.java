@@ -1,6 +1,7 @@
 package dev.parley.http.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.access.ApplicationRole;
 import dev.parley.http.cli.client.AccessFile;
@@ -11,6 +12,7 @@ import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.Terminal;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,8 +31,15 @@ final class NewAppCommand extends AccessCommands.Asking {
     @Parameters(paramLabel = "<name>")
     String name = "";
 
-    @Option(names = "--out", paramLabel = "<file>", required = true, description = "Gets the token; a new file.")
-    Path out = Path.of("");
+    @Option(
+            names = "--out",
+            paramLabel = "<file>",
+            description = "Gets the token; a new file. Required without --issuer.")
+    @Nullable
+    Path out;
+
+    @Mixin
+    ClaimOptions claims = new ClaimOptions();
 
     @Mixin
     ProfileOption profiles = new ProfileOption();
@@ -44,7 +53,12 @@ final class NewAppCommand extends AccessCommands.Asking {
 
     @Override
     public void run() {
-        AccessFile.requireNew(out);
+        ObjectNode binding = claims.fields();
+        if (out != null) {
+            AccessFile.requireNew(out);
+        } else if (binding.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "--out must be given, or --issuer and --claim");
+        }
         ApplicationRole role = wantedRole();
         List<ApplicationRole> existing = ApplicationRole.allIn(readIfAllowed("/v1/access/roles"));
         requireNameFree(role, existing);
@@ -56,7 +70,12 @@ final class NewAppCommand extends AccessCommands.Asking {
             }
         }
         putRole(role.name(), role.permissionTexts());
-        putUser(role.user(), List.of(role.name()));
+        putUser(role.user(), List.of(role.name()), binding);
+        claims.warnOfWildcards(terminal);
+        if (out == null) {
+            tell("user", role.user(), "user " + role.user() + ", for JWTs from " + claims.issuer);
+            return;
+        }
         makeToken(role.user(), "", out);
         tell("user", role.user(), "user " + role.user() + ", token in " + out);
     }

@@ -14,12 +14,14 @@ import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.config.TlsSettings;
+import dev.parley.http.oidc.Jwt;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -110,13 +112,24 @@ final class UserCommands {
         @Parameters(index = "1..*", paramLabel = "<role>", description = "root may do everything.")
         List<String> roles = List.of();
 
+        @Mixin
+        ClaimOptions claims = new ClaimOptions();
+
+        @Option(names = "--no-issuer", description = "Removes the user's claims, so that no JWT acts as the user.")
+        boolean noIssuer;
+
         PutUser(Terminal terminal) {
             super(terminal);
         }
 
         @Override
         public void run() {
-            putUser(name, roles);
+            ObjectNode binding = claims.fields();
+            if (noIssuer && !binding.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "--issuer and --no-issuer cannot be combined");
+            }
+            putUser(name, roles, noIssuer ? binding.put("issuer", "") : binding);
+            claims.warnOfWildcards(terminal);
             tell("user", name, "user " + name);
         }
     }
@@ -142,6 +155,11 @@ final class UserCommands {
             JsonNode about = entry.path(columns[1]);
             StringBuilder text = new StringBuilder(about.isTextual() ? about.asText() : "");
             about.forEach(one -> text.append(text.isEmpty() ? "" : ", ").append(one.asText()));
+            if (entry.has("issuer")) {
+                text.append(" (").append(entry.path("issuer").asText());
+                entry.path("claims").forEachEntry((claim, value) -> text.append(" " + claim + "=" + value.asText()));
+                text.append(')');
+            }
             return String.format("%-16s %s", entry.path("name").asText(), text);
         }
     }
@@ -218,6 +236,9 @@ final class UserCommands {
         @Override
         public void run() {
             Map<String, String> former = AccessFile.headers(file);
+            if (former.values().stream().anyMatch(header -> Jwt.hasShape(header.substring("Bearer ".length())))) {
+                throw new CommandFailure(ExitCode.USAGE, file + " holds a JWT, which only its issuer can replace");
+            }
             NodeAnswer answer = ask("POST", "/v1/access/tokens", "{}".getBytes(StandardCharsets.UTF_8), with(former));
             Path next = file.resolveSibling(file.getFileName() + ".new");
             AccessFile.write(next, answer.json().path("token").asText());

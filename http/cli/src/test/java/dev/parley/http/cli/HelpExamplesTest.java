@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.nimbusds.jose.jwk.JWKSet;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.client.AccessFile;
 import dev.parley.http.cli.client.Endpoint;
@@ -19,6 +20,7 @@ import dev.parley.http.node.Node;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.oidc.TestProvider;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -199,6 +201,7 @@ final class HelpExamplesTest {
 
     private void writeFiles() throws IOException {
         write("page.html", "<p>Hello</p>");
+        write("jwks", new JWKSet(TestProvider.newKey()).toString());
         write("password.txt", "correct horse");
         write("transaction.json", "{\"success\":[{\"put\":{\"key\":\"a\",\"value\":\"1\"}}]}");
         write("config/orders.yml", "db:\n  pool: 10\n");

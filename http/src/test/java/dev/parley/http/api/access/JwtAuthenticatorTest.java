@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -18,7 +19,9 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import dev.parley.coordination.outgoing.AddressRule;
+import dev.parley.http.etcd.message.RangeRequest;
 import dev.parley.http.oidc.TestProvider;
+import dev.parley.http.server.GrpcClient;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.replica.SingleNode;
@@ -32,6 +35,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +138,46 @@ final class JwtAuthenticatorTest {
     }
 
     @Test
+    void grpcTellsAnInvalidJwtFromAnUnavailableIssuer() throws Exception {
+        assertEquals("0", grpcStatus(jwt()));
+        assertEquals("16", grpcStatus(jwtWith("aud", "other")));
+        provider.handle("/keys", exchange -> TestProvider.respond(exchange, 500, ""));
+        provider.rotate();
+        assertEquals("14", grpcStatus(jwt()));
+    }
+
+    private String grpcStatus(String token) throws Exception {
+        var range = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("orders/1"))
+                .build();
+        try (var grpc = new GrpcClient(enforced.server().port())) {
+            return grpc.callAs("etcdserverpb.KV/Range", token)
+                    .send(range)
+                    .finish()
+                    .end()
+                    .get("grpc-status");
+        }
+    }
+
+    @Test
+    void aLongPollThatOutlastsItsJwtGetsNoDataAndMayBeRepeated() {
+        String path = "/v1/config-apps/orders?profiles=prod";
+        enforced.done("PUT /v1/config/orders/prod/pool 1");
+        String known = "If-None-Match: "
+                + enforced.send("GET " + path, enforced.root()).header("ETag").orElseThrow();
+        String token = bearer(jwtWith("exp", now.get() / 1_000 + 1));
+        var poll = CompletableFuture.supplyAsync(
+                () -> enforced.server().get(path, token, known, "Prefer: wait=60", "Parley-Client: pod-1"),
+                Thread::startVirtualThread);
+        await().until(() ->
+                enforced.done("GET /v1/config-instances/orders").toString().contains("pod-1"));
+        now.addAndGet(1_000);
+        enforced.done("PUT /v1/config/orders/prod/pool 2");
+        assertEquals(503, poll.join().status(), poll.join()::body);
+        assertTrue(poll.join().body().contains("JWT expired"), poll.join()::body);
+    }
+
+    @Test
     void invalidTokensAreRefusedWithTheirReason() throws JOSEException {
         var symmetric = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), new Payload(claims()));
         symmetric.sign(new MACSigner(provider.keySet()));
@@ -208,6 +252,7 @@ final class JwtAuthenticatorTest {
                     read(TestProvider.sign(TestProvider.newKey(), claims())).status();
             assertTrue(status == 401 || status == 503, () -> "HTTP " + status);
         }
+        await().until(() -> !enforced.done("GET /v1/access/issuers/k8s").has("fetch_error"));
         assertEquals(6, provider.requests() - before, "three fetches of the discovery document and the keys");
         assertEquals(200, read(jwt()).status());
 

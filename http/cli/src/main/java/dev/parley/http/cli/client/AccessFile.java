@@ -5,6 +5,7 @@ import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.TextFile;
+import dev.parley.http.oidc.Jwt;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -63,11 +64,14 @@ public final class AccessFile {
         }
     }
 
-    /** The header in the file. */
+    /** The header in the file, which may also hold a bare JWT, as Kubernetes writes it. */
     public static Map<String, String> headers(Path file) {
         String line = firstLine(file);
+        if (!line.startsWith(BEGINNING) && Jwt.hasShape(line)) {
+            return Map.of(HEADER, "Bearer " + line);
+        }
         if (!line.startsWith(BEGINNING) || !line.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            throw new CommandFailure(ExitCode.USAGE, file + " must hold one line: " + BEGINNING + "parley_…");
+            throw new CommandFailure(ExitCode.USAGE, file + " must hold one line: " + BEGINNING + "parley_…, or a JWT");
         }
         return Map.of(HEADER, line.substring(HEADER.length() + 2));
     }

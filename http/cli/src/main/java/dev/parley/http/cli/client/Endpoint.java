@@ -177,8 +177,8 @@ public final class Endpoint implements SharedJson {
         terminal.requireWritten();
         List<NodeUrl> nodes = nodes(terminal);
         try {
-            return new NodeRequest(nodes, method, path, body, withProof(terminal, headers), answersWithin)
-                    .fetch(terminal);
+            return new NodeRequest(nodes, method, path, body, headers, answersWithin)
+                    .fetch(terminal, () -> withProof(terminal, Map.of()));
         } catch (CommandFailure failure) {
             boolean loginEnded = failure.status() == 401
                     && !headers.containsKey("Authorization")

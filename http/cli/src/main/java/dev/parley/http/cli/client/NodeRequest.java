@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -104,10 +105,14 @@ public record NodeRequest(
         }
     }
 
-    /** Returns the whole response. */
-    NodeAnswer fetch(Terminal terminal) {
+    /**
+     * Returns the whole response.
+     *
+     * @param credentials read again for each node, because a JWT may expire while the first node holds a long poll
+     */
+    NodeAnswer fetch(Terminal terminal, Supplier<Map<String, String>> credentials) {
         Failover failover = failover(
-                nodes, new UrlConnectionTransport(tls, Map::of, subject -> WaitNotice.start(terminal, subject)));
+                nodes, new UrlConnectionTransport(tls, credentials, subject -> WaitNotice.start(terminal, subject)));
         try {
             NodeResponse response = fetch(failover);
             return new NodeAnswer(response.headers(), response.body());

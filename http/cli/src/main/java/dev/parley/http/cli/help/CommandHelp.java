@@ -35,6 +35,7 @@ public final class CommandHelp {
                     "audit",
                     "app",
                     "user",
+                    "issuer",
                     "role",
                     "token",
                     "quota",
