@@ -237,11 +237,11 @@ public final class Caller {
 
     /** Whether the user is still known, and has every right that was {@linkplain #require required} or is {@linkplain #hold held}. */
     public boolean isStillAllowed() {
-        boolean nothingChanged = endsAtMillis == 0 && judge.basis() == firstBasis;
-        return nothingChanged
-                || isKnown()
-                        && Stream.concat(needs.stream(), held.values().stream())
-                                .allMatch(
-                                        need -> judge.missing(user, need, false).isEmpty());
+        if (judge.basis() == firstBasis) {
+            return endsAtMillis == 0 || isKnown();
+        }
+        return isKnown()
+                && Stream.concat(needs.stream(), held.values().stream())
+                        .allMatch(need -> judge.missing(user, need, false).isEmpty());
     }
 }
