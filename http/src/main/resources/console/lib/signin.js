@@ -1,5 +1,5 @@
 // Signing in with an issuer, a password or a token, and signing out.
-import { addressOf, at, fetchRaw, session, write } from './api.js';
+import { addressOf, at, fetchRaw, onUnauthenticated, session, write } from './api.js';
 import { fill, h } from './dom.js';
 import { ask, button, copyable, empty, field, heading, loading } from './parts.js';
 
@@ -7,6 +7,8 @@ import { ask, button, copyable, empty, field, heading, loading } from './parts.j
 const PENDING = 'parley.signin';
 /** The token that the console obtained itself: { id, at }. A pasted token may be in use elsewhere, so it is never revoked. */
 const OBTAINED = 'parley.obtained';
+/** Anybody can link to the page that offers a response for pasting into a terminal, so the response must not contain a command. */
+const RESPONSE = /^callback=[\w.-]+(&(code|error|error_description|iss|state)=[\w%.*+-]*)+$/;
 const REPLICATION_MS = 5000;
 
 const stored = (name) => JSON.parse(sessionStorage.getItem(name));
@@ -69,7 +71,7 @@ export async function finishSignIn(root) {
   history.replaceState(null, '', location.pathname);
   const show = (content) => fill(root, heading('Sign in to Parley'), content);
   const params = new URLSearchParams(response);
-  if (params.get('state')?.startsWith('terminal.')) {
+  if (params.get('state')?.startsWith('terminal.') && RESPONSE.test(response)) {
     show(empty(params.has('error') ? 'The sign-in failed. Paste this code into your terminal to see why' : 'Paste this code into your terminal',
       'Continue only if you ran “parley login” yourself. If somebody sent you the link, close this tab: the code would let them act as you.',
       copyable(response, 'the code')));
@@ -91,6 +93,7 @@ export async function finishSignIn(root) {
 export async function signOut() {
   const obtained = stored(OBTAINED);
   const headers = { Authorization: `Bearer ${session.token}` };
+  onUnauthenticated(() => false);
   keep({ token: '' });
   try {
     if (obtained) await write('DELETE', at('/v1/access/tokens', obtained.id), { headers });

@@ -10,7 +10,6 @@ import dev.parley.store.access.IssuerSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -28,7 +27,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -121,11 +119,7 @@ public final class ProviderClient implements AutoCloseable {
 
     public Reply postForm(IssuerSettings issuer, URI url, Map<String, String> form, Map<String, String> headers)
             throws ProviderFailure {
-        byte[] body = form.entrySet().stream()
-                .map(field ->
-                        URLEncoder.encode(field.getKey(), UTF_8) + "=" + URLEncoder.encode(field.getValue(), UTF_8))
-                .collect(Collectors.joining("&"))
-                .getBytes(UTF_8);
+        byte[] body = FormEncoding.of(form).getBytes(UTF_8);
         Map<String, String> allHeaders = new TreeMap<>(headers);
         allHeaders.put("Content-Type", "application/x-www-form-urlencoded");
         allHeaders.put("Accept", "application/json");

@@ -2,6 +2,7 @@ package dev.parley.http.api.signin;
 
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
+import dev.parley.http.oidc.FormEncoding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,7 @@ import dev.parley.http.api.access.Issuers;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.oidc.Discovery;
+import dev.parley.http.oidc.FormEncoding;
 import dev.parley.http.oidc.InvalidJwt;
 import dev.parley.http.oidc.ProviderClient;
 import dev.parley.http.oidc.ProviderFailure;

@@ -14,6 +14,7 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
+import dev.parley.http.oidc.Discovery;
 import dev.parley.store.view.Access;
 import io.javalin.http.Context;
 import java.util.List;
@@ -95,6 +96,9 @@ public final class SignInResource implements Resource {
         if (!CONSOLE_URL.matcher(consoleUrl).matches()) {
             throw Problem.field(
                     "/console_url", "console_url must be the cluster's address, such as https://parley.example.");
+        }
+        if (!Discovery.isSecure(consoleUrl)) { // RFC 9700, section 2.6
+            throw Problem.field("/console_url", "Single sign-on needs an https address, except on localhost.");
         }
         String stored = issuer.settings().consoleUrl();
         if (!stored.isEmpty() && !root(stored).equalsIgnoreCase(root(consoleUrl))) {

@@ -145,6 +145,9 @@ final class SignInTest {
 
     @Test
     void theIssuersSettingsShapeTheRequests() {
+        assertEquals(
+                "malformed-field",
+                cluster.begin("corp", "http://parley.example").problem());
         cluster.putIssuer("machines", Map.of("groups", Map.of(), "audience", "machines"));
         cluster.putIssuer(
                 "corp",

@@ -1,4 +1,4 @@
-package dev.parley.http.api.signin;
+package dev.parley.http.oidc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Writes {@code application/x-www-form-urlencoded}, which OAuth uses for queries, bodies and client credentials. */
-final class FormEncoding {
+public final class FormEncoding {
     private FormEncoding() {}
 
-    static String of(Map<String, String> parameters) {
+    public static String of(Map<String, String> parameters) {
         return parameters.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(parameter -> parameter.getKey() + "=" + of(parameter.getValue()))
                 .collect(Collectors.joining("&"));
     }
 
-    static String of(String value) {
+    public static String of(String value) {
         return URLEncoder.encode(value, UTF_8);
     }
 }
