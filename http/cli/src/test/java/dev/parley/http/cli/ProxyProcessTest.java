@@ -74,10 +74,14 @@ final class ProxyProcessTest {
             assertContains("\"key\":\"" + key + "\"", created);
             String location = header("Location", created);
             assertTrue(location.startsWith(prefix + "/v1/kv/"), location);
-            assertEquals("exact", output(curl(proxy, location, "-H", "Cookie: " + "c".repeat(30_000))));
+            assertEquals(
+                    "exact",
+                    curl(proxy, location, "-H", "Cookie: " + "c".repeat(30_000)).output());
         }
-        output(parley(proxy, "kv", "put", proxy + "//b/../c?", "odd"));
-        assertContains(proxy + "//b/../c?", output(curl(proxy, "/v1/kv?prefix=" + proxy + "//b")));
+        parley(proxy, "kv", "put", proxy + "//b/../c?", "odd").output();
+        assertContains(
+                proxy + "//b/../c?",
+                curl(proxy, "/v1/kv?prefix=" + proxy + "//b").output());
     }
 
     @ParameterizedTest
@@ -85,12 +89,12 @@ final class ProxyProcessTest {
     void theWeakTagOfACompressedResponseWorksInConditionsAndLongPolls(DocumentedProxy proxy) {
         String path = "/parley/v1/kv/tagged-" + proxy;
         put(proxy, path, COMPRESSIBLE, "-H", "Content-Type: text/plain");
-        String tag = header("ETag", output(curl(proxy, path, "-i")));
+        String tag = header("ETag", curl(proxy, path, "-i").output());
         assertTrue(tag.startsWith("W/"), tag);
         assertEquals("304", status(proxy, path, "-H", "If-None-Match: " + tag, "-H", "Prefer: wait=1"));
         try (var poll = curl(proxy, path, "-H", "If-None-Match: " + tag, "-H", "Prefer: wait=120")) {
             assertEquals("200", status(proxy, path, "-XPUT", "-dnew", "-H", "If-Match: " + tag));
-            assertEquals("new", output(poll));
+            assertEquals("new", poll.output());
         }
         assertEquals("412", status(proxy, path, "-XPUT", "-dlate", "-H", "If-Match: " + tag));
     }
@@ -100,7 +104,9 @@ final class ProxyProcessTest {
     void aLargeBulkLoadIsAppliedCompletely(DocumentedProxy proxy) throws IOException {
         String line = "{\"put\":{\"key\":\"bulk\",\"value\":\"v\"}" + " ".repeat(100_000) + "}\n";
         Files.writeString(directory.resolve("bulk"), line.repeat(120));
-        assertContains("\"applied\":120,", output(curl(proxy, "/v1/bulk", "--data-binary", "@bulk")));
+        assertContains(
+                "\"applied\":120,",
+                curl(proxy, "/v1/bulk", "--data-binary", "@bulk").output());
     }
 
     @ParameterizedTest
@@ -139,11 +145,12 @@ final class ProxyProcessTest {
                 assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
                 assertPagesWork(proxy, page, "healthy-" + proxy);
             }
-            output(ParleyProcess.startOther(
-                    directory,
-                    "kill",
-                    "-STOP",
-                    Long.toString(SERVERS.getFirst().node("n1").pid())));
+            ParleyProcess.startOther(
+                            directory,
+                            "kill",
+                            "-STOP",
+                            Long.toString(SERVERS.getFirst().node("n1").pid()))
+                    .output();
             for (DocumentedProxy proxy : DocumentedProxy.values()) {
                 awaitServing(proxy);
                 assertWatchesDeliver(proxy, "paused-" + proxy);
@@ -161,13 +168,14 @@ final class ProxyProcessTest {
                 .fill("edited");
         Chromium.button(page, "Save").click();
         assertThat(Chromium.button(page, "Edit")).isVisible();
-        assertEquals("edited", output(curl(proxy, "/v1/kv/" + name)));
+        assertEquals("edited", curl(proxy, "/v1/kv/" + name).output());
 
         String socket = page.waitForWebSocket(() -> page.navigate(url(proxy) + "/parley/chat?user=ann&room=" + name))
                 .url();
         assertContains(port(proxy) + "/parley/v1/chat/", socket);
         assertThat(page.getByRole(AriaRole.STATUS)).containsText("Connected to");
-        output(curl(proxy, "/v1/chat/rooms/" + name + "/messages", "-d", "{\"text\":\"hello\"}"));
+        curl(proxy, "/v1/chat/rooms/" + name + "/messages", "-d", "{\"text\":\"hello\"}")
+                .output();
         assertThat(page.locator("#log")).containsText("hello");
     }
 
@@ -180,7 +188,7 @@ final class ProxyProcessTest {
                 var grpc = etcdctl(proxy, "watch", key, "--rev=" + revision)) {
             List<ParleyProcess> watches = List.of(events, gateway, grpc);
             watches.forEach(watch -> awaitValue(watch, "first"));
-            assertEquals("OK", output(etcdctl(proxy, "put", key, "second")));
+            assertEquals("OK", etcdctl(proxy, "put", key, "second").output());
             watches.forEach(watch -> awaitValue(watch, "second"));
         }
     }
@@ -191,17 +199,21 @@ final class ProxyProcessTest {
 
     private static void assertLockIsHandedOver(DocumentedProxy proxy, String name) {
         String path = "/parley/v1/locks/" + name;
-        String holder =
-                header("Location", output(curl(proxy, path, "-i", "-d", "{\"owner\":\"ann\",\"ttl\":\"10m\"}")));
+        String holder = header(
+                "Location",
+                curl(proxy, path, "-i", "-d", "{\"owner\":\"ann\",\"ttl\":\"10m\"}")
+                        .output());
         try (var waiter = parley(proxy, "lock", name, "--ttl=2m", "--", "echo", "granted")) {
             ParleyProcess.await(
                     "waiter",
-                    () -> !waiter.isAlive() || output(curl(proxy, path)).contains("\"waiting\":[{"));
+                    () -> !waiter.isAlive() || curl(proxy, path).output().contains("\"waiting\":[{"));
             assertEquals(List.of(), waiter.out());
             assertEquals("204", status(proxy, holder, "-XDELETE"));
-            assertEquals("granted", output(waiter));
+            assertEquals("granted", waiter.output());
         }
-        assertEquals("granted", output(etcdctl(proxy, "lock", "etcd-" + name, "echo", "granted")));
+        assertEquals(
+                "granted",
+                etcdctl(proxy, "lock", "etcd-" + name, "echo", "granted").output());
     }
 
     /** Waits until a whole round of the load balancing succeeds. */
@@ -262,20 +274,13 @@ final class ProxyProcessTest {
     }
 
     private static String put(DocumentedProxy proxy, String path, String body, String... options) {
-        return output(curl(proxy, path, prepend(options, "-XPUT", "-d", body)));
+        return curl(proxy, path, prepend(options, "-XPUT", "-d", body)).output();
     }
 
     private static String status(DocumentedProxy proxy, String path, String... options) {
         try (var curl = curl(proxy, path, prepend(options, "-w", "\n%{http_code}"))) {
             curl.awaitExit(ParleyProcess.PATIENCE);
             return curl.out().getLast();
-        }
-    }
-
-    private static String output(ParleyProcess program) {
-        try (program) {
-            assertEquals(0, program.awaitExit(ParleyProcess.PATIENCE), () -> program.err() + " " + program.out());
-            return String.join("\n", program.out());
         }
     }
 
