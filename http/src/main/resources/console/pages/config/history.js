@@ -4,6 +4,8 @@ import { fill, h } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { badge, button, confirm, empty, failure, loading, toast } from '../../lib/parts.js';
 import { readEntry } from './entry.js';
+import { authorization, sendProtected } from './protection.js';
+import { releaseForm } from './release.js';
 import { changesSecret, confirmingUnseal, diffWithoutSecrets } from './sealed.js';
 
 const PAGE = 30;
@@ -33,7 +35,7 @@ export function history(path, signal, restored) {
   const words = (item) => ({ delete: 'Deleted', rollout: `Roll-out ${item.state}` }[item.type] ?? (item.version === 1 ? 'Created' : 'Changed'));
   const entry = (item) => h('button', { type: 'button', 'aria-pressed': 'false', 'data-revision': item.revision, onclick: () => show(item) },
     h('strong', words(item)), item.author && h('span.soft', ` by ${item.author}`), (item.comment ?? item.reason) && h('div', item.comment ?? item.reason),
-    h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${item.revision}`));
+    authorization(item), h('time.soft', { datetime: item.at, title: moment(item.at) }, `${ago(item.at)}, revision ${item.revision}`));
 
   async function show(item) {
     versions.querySelectorAll('button').forEach((one) => one.setAttribute('aria-pressed', String(one.dataset.revision === String(item.revision))));
@@ -53,11 +55,17 @@ export function history(path, signal, restored) {
 
   async function rollBack({ revision, value = null }) {
     const caution = changesSecret(JSON.stringify(items[0].value ?? null), JSON.stringify(value)) ? ' This brings back an earlier secret.' : '';
+    const comment = `Back to revision ${revision}`;
+    const post = (target, params, body) => write('POST', target, { params, body, headers: { 'Parley-Author': 'console' } });
+    const form = releaseForm();
+    const requestReview = (unseal) => post('/v1/config-reviews', unseal, { rollback: { path, revision }, ...form.fields(), comment: form.fields().comment || comment });
     const done = await confirm({
       title: `Roll back to revision ${revision}?`, text: `All clients get the value of that revision at once. The current value stays in the history.${caution}`, action: 'Roll back',
-      act: () => confirmingUnseal((params) => write('POST', '/v1/config-rollbacks', { params, body: { path, revision, comment: `Back to revision ${revision}` }, headers: { 'Parley-Author': 'console' } })),
+      act: () => confirmingUnseal((unseal) => sendProtected(
+        (override) => post('/v1/config-rollbacks', { ...unseal, ...override }, { path, revision, comment }),
+        { fields: form.node, request: () => requestReview(unseal) })),
     });
-    if (!done) return;
+    if (!done || done.awaitsReview) return;
     toast(`Rolled back as revision ${done.revision}`);
     restored();
   }

@@ -2,6 +2,7 @@
 import { write } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { field, toast } from '../../lib/parts.js';
+import { requiresRollouts, sendProtected } from './protection.js';
 import { confirmingUnseal } from './sealed.js';
 
 const HEADERS = { 'Content-Type': 'application/json', 'Parley-Author': 'console' };
@@ -43,7 +44,8 @@ export function dryRun(changes, unchanged) {
  * The fields at the end of every dialog that publishes.
  * @param options.staged whether stages are required
  * @param options.silent how many silent clients stop a roll-out, unless the user changes it
- * @returns { node, send(changes, { unchanged, headers }) }; changes are [{ path, text }], with a JSON text, or null to delete the path
+ * @returns { node, fields(), send(changes, { unchanged, headers }) }; changes are [{ path, text }], with a JSON text, or null to delete the
+ *     path; `send` returns what `sendProtected` does
  */
 export function releaseForm({ staged = false, silent: silentDefault = '0' } = {}) {
   const comment = h('input', { maxlength: 1000, placeholder: 'Why?' });
@@ -63,17 +65,28 @@ export function releaseForm({ staged = false, silent: silentDefault = '0' } = {}
     rolloutOptions.hidden = !releaseOptions.hidden;
   }
 
-  async function send(changes, { unchanged, headers } = {}) {
+  /** What the user has entered, as fields of a request. */
+  function fields() {
     const rollout = releaseOptions.hidden && { stages: stages.value.trim().split(/\s+/).map(stageOf), stop_when: { rejected: rejected.value, silent: silent.value }, healthy: healthy.value.trim() || undefined };
-    const done = await confirmingUnseal((unseal) => write('POST', rollout ? '/v1/config-rollouts' : '/v1/config-releases', {
-      body: bodyOf(changes, { comment: comment.value, unchanged, ...rollout }), params: rollout ? unseal : { applied: applied.value, ...unseal }, headers: { ...HEADERS, ...headers },
-    }));
-    if (rollout) toast(`Roll-out ${done.id} has started`);
+    return { comment: comment.value, ...rollout };
+  }
+
+  async function send(changes, { unchanged, headers } = {}) {
+    const isRollout = releaseOptions.hidden;
+    const body = bodyOf(changes, { unchanged, ...fields() });
+    const post = (path, params) => write('POST', path, { body, params, headers: { ...HEADERS, ...headers } });
+    const done = await confirmingUnseal((unseal) => sendProtected(
+      (override) => post(isRollout ? '/v1/config-rollouts' : '/v1/config-releases', { applied: !isRollout && applied.value, ...unseal, ...override }),
+      { request: () => post('/v1/config-reviews', unseal) }));
+    if (done.awaitsReview) return done;
+    if (isRollout) toast(`Roll-out ${done.id} has started`);
     else toast(`Published as revision ${done.revision}${done.pending ? `. Not yet applied by ${done.pending.join(', ')}` : ''}`);
     return done;
   }
 
   showOptions();
+  // Such a protection refuses a roll-out that ignores silent clients.
+  requiresRollouts().then((required) => { if (required && silent.value === '0') silent.value = '50%'; });
   const hint = ['As on the command line, separated by spaces: ', h('code', 'zone=a:5m 50%:10m')];
-  return { node: [h('div.pair', field('Comment', comment), field('Stages', stages, hint)), releaseOptions, rolloutOptions], send };
+  return { node: [h('div.pair', field('Comment', comment), field('Stages', stages, hint)), releaseOptions, rolloutOptions], fields, send };
 }

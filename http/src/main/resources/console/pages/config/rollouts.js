@@ -7,6 +7,7 @@ import { parseJson } from '../../lib/json.js';
 import { ask, badge, button, empty, failure, field, loading, panel, table, toast } from '../../lib/parts.js';
 import { OMITTED, pathsText } from './cells.js';
 import { changeTable } from './plan.js';
+import { authorization, sendProtected } from './protection.js';
 import { releaseForm, stageText } from './release.js';
 
 const KIND = { running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad' };
@@ -76,6 +77,7 @@ export function rollouts({ place, actions, params, signal, go }) {
         h('div.actions', verbs.map((verb) => button(`${verb[0].toUpperCase()}${verb.slice(1)}…`, () => steer(one, verb), { kind: verb === 'abort' ? 'danger' : '' })))),
       h('div.content',
         h('p.soft', 'Started ', h('time', { datetime: one.started_at }, moment(one.started_at)), one.author && [' by ', h('strong', one.author)], one.comment && `: ${one.comment}`),
+        authorization(one),
         one.reason && h('p', { class: `notice ${KIND[one.state]}` }, one.reason),
         stageList(one),
         one.healthy && h('p', 'Health query ', h('code', one.healthy), ' ', badge(one.health.status, STATUS_KIND[one.health.status]), one.health.reason && ` ${one.health.reason}`),
@@ -94,7 +96,7 @@ export function rollouts({ place, actions, params, signal, go }) {
         return form.send([{ path: path.value.trim(), text: value.value }]);
       },
     });
-    if (done) go({ rollout: done.id });
+    if (done && !done.awaitsReview) go({ rollout: done.id });
   }
 
   async function steer({ id, paths }, verb) {
@@ -102,7 +104,7 @@ export function rollouts({ place, actions, params, signal, go }) {
     const name = verb[0].toUpperCase() + verb.slice(1);
     const done = await ask({
       title: `${name} the roll-out of ${pathsText(paths)}?`, action: name, kind: verb === 'abort' ? 'danger' : 'primary', body: [h('p', EFFECT[verb]), field('Comment', comment)],
-      act: () => write('POST', `${at('/v1/config-rollouts', id)}:${verb}`, { params: { comment: comment.value || null }, headers: { 'Parley-Author': 'console' } }),
+      act: () => sendProtected((override) => write('POST', `${at('/v1/config-rollouts', id)}:${verb}`, { params: { comment: comment.value || null, ...override }, headers: { 'Parley-Author': 'console' } })),
     });
     if (done) toast(`The roll-out is ${done.state}`);
     load();

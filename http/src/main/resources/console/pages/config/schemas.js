@@ -3,6 +3,7 @@ import { at, fetchRaw, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { editor, indented } from '../../lib/editor.js';
 import { ask, button, confirm, empty, failure, field, loading, panel, table, tell, toast } from '../../lib/parts.js';
+import { sendProtected } from './protection.js';
 
 export function schemas({ place, actions, signal }) {
   const list = h('div', loading('schemas'));
@@ -29,14 +30,14 @@ export function schemas({ place, actions, signal }) {
     const schema = editor({ label: 'Schema', value: text, json: true });
     const done = await ask({
       title: prefix ? `Schema of ${prefix}` : 'New schema', action: 'Save', wide: true, body: [field('Prefix', name), schema.node],
-      act: () => write('PUT', at('/v1/config-schemas', name.value), { body: schema.value, headers: { 'Content-Type': 'application/json' } }),
+      act: () => sendProtected((params) => write('PUT', at('/v1/config-schemas', name.value), { params, body: schema.value, headers: { 'Content-Type': 'application/json' } })),
     });
     if (done) toast('Saved the schema');
     load();
   }
 
   async function remove(prefix) {
-    if (await confirm({ title: `Delete the schema of ${prefix}?`, text: 'New values will no longer be validated against this schema.', action: 'Delete', act: () => write('DELETE', at('/v1/config-schemas', prefix)) })) load();
+    if (await confirm({ title: `Delete the schema of ${prefix}?`, text: 'New values will no longer be validated against this schema.', action: 'Delete', act: () => sendProtected((params) => write('DELETE', at('/v1/config-schemas', prefix), { params })) })) load();
   }
   load();
 }

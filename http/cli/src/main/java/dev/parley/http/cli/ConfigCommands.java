@@ -3,6 +3,7 @@ package dev.parley.http.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.ChangeOptions;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.UnsealOption;
@@ -16,12 +17,20 @@ import dev.parley.http.cli.config.ConfigSetCommand;
 import dev.parley.http.cli.config.InstancesCommand;
 import dev.parley.http.cli.config.SchemaCommands;
 import dev.parley.http.cli.config.SeenBy;
+import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FreeText;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.files.ApplyCommand;
 import dev.parley.http.cli.files.PlanCommand;
 import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.protection.ProtectionCommands;
+import dev.parley.http.cli.protection.ReviewCommands;
+import dev.parley.http.cli.protection.ReviewText;
 import dev.parley.http.cli.request.ReadableListing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +45,7 @@ final class ConfigCommands {
     private ConfigCommands() {}
 
     static CommandLine line(Terminal terminal) {
-        return new CommandLine(new Group())
+        CommandLine config = new CommandLine(new Group())
                 .addSubcommand("get", new ConfigGetCommand(terminal))
                 .addSubcommand("list", new ConfigListCommand(terminal))
                 .addSubcommand("set", new ConfigSetCommand(terminal))
@@ -54,7 +63,9 @@ final class ConfigCommands {
                 .addSubcommand("acks", new ConfigAckCommands.List(terminal))
                 .addSubcommand("ack", new ConfigAckCommands.Report(terminal))
                 .addSubcommand("rollout", RolloutCommands.rollout(terminal))
-                .addSubcommand("schema", SchemaCommands.line(terminal));
+                .addSubcommand("schema", SchemaCommands.line(terminal))
+                .addSubcommand("review", ReviewCommands.line(terminal));
+        return ProtectionCommands.addTo(config, terminal);
     }
 
     /** Which field names it: {@code db/port} is one entry and not {@code db/portal}, {@code db/} all below. */
@@ -138,9 +149,14 @@ final class ConfigCommands {
             requireCount(spec, "--limit", limit);
             NodeAnswer answer =
                     ReadableListing.get(endpoint, terminal, "/v1/config-history?limit=" + limit, prefix, "/items");
-            Listing versions = Listing.table(
-                    History::line, "revision", "at", "type", "path", "author", "comment", "state", "value");
-            print(answer.json().path("items"), versions);
+            JsonNode items = answer.json().path("items");
+            List<String> columns = new ArrayList<>(List.of("revision", "at", "type", "path", "author"));
+            // Most histories have no reviews or emergencies, and their tables need no columns for them.
+            Stream.of("approved_by", "emergency")
+                    .filter(field -> items.valueStream().anyMatch(item -> item.has(field)))
+                    .forEach(columns::add);
+            columns.addAll(List.of("comment", "state", "value"));
+            print(items, Listing.table(History::line, columns.toArray(String[]::new)));
         }
 
         private static String line(JsonNode item) {
@@ -149,12 +165,20 @@ final class ConfigCommands {
                         + item.path("path").asText() + " in roll-out "
                         + item.path("rollout").asText() + ": "
                         + item.path("state").asText() + ", stage " + item.path("stage")
-                        + words("  ", item.path("reason"));
+                        + words("  ", item.path("reason")) + authorization(item);
             }
             boolean put = item.path("type").asText().equals("put");
             return item.path("revision") + "  " + item.path("at").asText() + "  "
                     + item.path("path").asText() + (put ? " = " + item.path("value") : " deleted")
-                    + words("  by ", item.path("author")) + words("  ", item.path("comment"));
+                    + words("  by ", item.path("author")) + words("  ", item.path("comment")) + authorization(item);
+        }
+
+        private static String authorization(JsonNode item) {
+            // The line of a roll-out has no author otherwise.
+            String author = item.path("type").asText().equals("rollout") ? words("  by ", item.path("author")) : "";
+            return ReviewText.authorization(item)
+                    .map(text -> author + "  (" + text + ")")
+                    .orElse("");
         }
 
         private static String words(String before, JsonNode text) {
@@ -184,6 +208,9 @@ final class ConfigCommands {
         @Mixin
         UnsealOption unseal = new UnsealOption();
 
+        @Mixin
+        ChangeOptions change = new ChangeOptions();
+
         Rollback(Terminal terminal) {
             super(terminal);
         }
@@ -192,10 +219,16 @@ final class ConfigCommands {
         public void run() {
             ObjectNode body =
                     Endpoint.JSON.createObjectNode().put(scope(path), path).put("revision", revision);
-            if (!comment.isEmpty()) {
-                body.put("comment", comment);
+            if (change.isReview()) {
+                change.printResult(
+                        this,
+                        send(change.url(), Endpoint.JSON.createObjectNode().set("rollback", body)));
+                return;
             }
-            var answer = unseal.send("/v1/config-rollbacks", url -> post(url, body));
+            if (change.isStaged()) {
+                throw new CommandFailure(ExitCode.USAGE, "a rollback takes --stage only together with --review");
+            }
+            var answer = send("/v1/config-rollbacks", body);
             if (!form.isJson()) {
                 answer.json().path("secrets").forEach(secret -> terminal.err()
                         .println("warning: " + secret.asText() + " has the secret of revision " + revision + " again"));
@@ -204,6 +237,10 @@ final class ConfigCommands {
                 terminal.err().println("nothing differs from revision " + revision);
             }
             print(answer, answer.json().path("revision").toString());
+        }
+
+        private NodeAnswer send(String target, ObjectNode body) {
+            return unseal.send(target, attempt -> change.send(attempt, url -> post(url, change.body(body, comment))));
         }
     }
 }

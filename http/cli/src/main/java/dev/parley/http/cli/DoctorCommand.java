@@ -13,6 +13,7 @@ import dev.parley.http.cli.doctor.Diagnosis;
 import dev.parley.http.cli.doctor.ExternalEnsembleCheck;
 import dev.parley.http.cli.doctor.HistoryCheck;
 import dev.parley.http.cli.doctor.IncidentCheck;
+import dev.parley.http.cli.doctor.ProtectionGapCheck;
 import dev.parley.http.cli.doctor.RoleOverlapCheck;
 import dev.parley.http.cli.doctor.SecretsCheck;
 import dev.parley.http.cli.output.Colors;
@@ -96,6 +97,7 @@ final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
                 answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
         findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
+        findings.addAll(ProtectionGapCheck.of(this::answer));
         findings.addAll(RoleOverlapCheck.of(answer("/v1/access/roles?consistency=stale")));
         return findings;
     }

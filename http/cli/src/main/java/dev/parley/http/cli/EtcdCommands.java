@@ -86,10 +86,6 @@ final class EtcdCommands {
                 "Parley", endpoint.nodes(terminal), Optional.empty(), () -> endpoint.withProof(terminal, Map.of()));
     }
 
-    private static void note(Terminal terminal, boolean isJson, Optional<String> note) {
-        note.filter(text -> !isJson).ifPresent(text -> terminal.err().println("parley: " + text));
-    }
-
     private static CommandFailure failure(MovingFailure failure) {
         String why = String.valueOf(failure.getMessage());
         return failure.mayPass()
@@ -240,7 +236,7 @@ final class EtcdCommands {
         }
 
         private void tell(SideBySide found) {
-            note(terminal, form.isJson(), leftBehind.note("Parley"));
+            leftBehind.note("Parley").ifPresent(text -> note("parley: " + text));
             if (!found.isEqual()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
@@ -295,7 +291,7 @@ final class EtcdCommands {
                 progress.end();
                 long bytes = Files.size(file);
                 LeftBehind leftBehind = LeftBehind.at(parley);
-                note(terminal, form.isJson(), leftBehind.note("etcd"));
+                leftBehind.note("etcd").ifPresent(text -> note("parley: " + text));
                 print(
                         leftBehind.addTo(Endpoint.JSON
                                 .createObjectNode()

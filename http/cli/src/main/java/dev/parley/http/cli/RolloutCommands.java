@@ -3,14 +3,17 @@ package dev.parley.http.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.ChangeOptions;
+import dev.parley.http.cli.client.EmergencyOption;
 import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.RolloutOptions;
+import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.UnsealOption;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.FreeText;
 import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.protection.ReviewText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -42,11 +45,12 @@ final class RolloutCommands {
                                 new Steer(terminal, "pause"), "Keeps a roll-out at its stage until it is continued."))
                 .addSubcommand(
                         "continue",
-                        AccessCommands.described(new Steer(terminal, "continue"), "Lets a roll-out that pauses go on."))
+                        AccessCommands.described(
+                                new Advance(terminal, "continue"), "Lets a roll-out that pauses go on."))
                 .addSubcommand(
                         "finish",
                         AccessCommands.described(
-                                new Steer(terminal, "finish"),
+                                new Advance(terminal, "finish"),
                                 "Ends a roll-out at once: every client gets the new value."))
                 .addSubcommand(
                         "abort",
@@ -93,7 +97,7 @@ final class RolloutCommands {
     @Command(name = "start", description = "Begins to roll out a JSON value of a path and prints the id.")
     static final class Start extends AskingCommand {
         @Mixin
-        RolloutOptions rollout = new RolloutOptions("0");
+        ChangeOptions change = new ChangeOptions("0");
 
         @Mixin
         UnsealOption unseal = new UnsealOption();
@@ -120,16 +124,13 @@ final class RolloutCommands {
 
         @Override
         public void run() {
-            ObjectNode body = rollout.fields()
-                    .orElseThrow(() -> new ParameterException(
-                            spec.commandLine(), "Missing required option: '--stage=<who:time>'"));
-            if (!comment.isEmpty()) {
-                body.put("comment", comment);
+            if (!change.isStaged()) {
+                throw new ParameterException(spec.commandLine(), "Missing required option: '--stage=<who:time>'");
             }
-            ObjectNode change = body.putArray("changes").addObject().put("path", path);
-            change.set("value", Endpoint.readJson(content(spec, 1, json)));
-            var answer = unseal.send(URL, url -> post(url, body));
-            print(answer, answer.json().path("id").asText());
+            ObjectNode body = change.body(Endpoint.JSON.createObjectNode(), comment);
+            body.putArray("changes").add(ChangeOptions.entry(path, content(spec, 1, json)));
+            change.printResult(
+                    this, unseal.send(change.url(), attempt -> change.send(attempt, url -> post(url, body))));
         }
     }
 
@@ -170,6 +171,8 @@ final class RolloutCommands {
         public void run() {
             var answer = get(URL + "/" + Endpoint.encodeName(id) + "?limit=1000");
             StringBuilder text = new StringBuilder(line(answer.json(), true));
+            ReviewText.authorization(answer.json())
+                    .ifPresent(words -> text.append("\n  ").append(words));
             if (answer.json().has("healthy")) {
                 text.append("\n  health query ")
                         .append(answer.json().path("healthy").asText())
@@ -222,7 +225,7 @@ final class RolloutCommands {
     }
 
     @Command
-    static final class Steer extends AskingCommand {
+    static class Steer extends AskingCommand {
         private final String wish;
 
         @Option(
@@ -243,8 +246,28 @@ final class RolloutCommands {
         @Override
         public void run() {
             String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
-            var answer = ask("POST", URL + "/" + Endpoint.encodeName(id) + ":" + wish + query, new byte[0], Map.of());
+            var answer = send(URL + "/" + Endpoint.encodeName(id) + ":" + wish + query);
             print(answer, line(answer.json(), true));
+        }
+
+        NodeAnswer send(String url) {
+            return ask("POST", url, new byte[0], Map.of());
+        }
+    }
+
+    /** Continuing and finishing give the value to more clients, so a protection or a freeze can refuse them. */
+    @Command
+    static final class Advance extends Steer {
+        @Mixin
+        EmergencyOption emergency = new EmergencyOption();
+
+        Advance(Terminal terminal, String wish) {
+            super(terminal, wish);
+        }
+
+        @Override
+        NodeAnswer send(String url) {
+            return emergency.send(url, super::send);
         }
     }
 }

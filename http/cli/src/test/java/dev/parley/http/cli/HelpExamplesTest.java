@@ -172,6 +172,9 @@ final class HelpExamplesTest {
                 default -> {}
             }
         }
+        if (command.startsWith("config review") && words.contains("57")) {
+            replacements.put("57", reviewOfAnotherUser());
+        }
         if (command.startsWith("audit")) {
             Path log = file("data/node/audit/audit.log");
             await().atMost(ParleyProcess.PATIENCE)
@@ -179,6 +182,18 @@ final class HelpExamplesTest {
         }
         if (command.equals("token remove")) {
             replacements.put("4f1c", AccessFile.idOf(AccessFile.headers(file("bob.access"))));
+        }
+    }
+
+    private String reviewOfAnotherUser() {
+        String author = file("author" + ++writes + ".access").toString();
+        run("user put author leads");
+        run("token new author --out " + author);
+        String approver = environment.put(AccessFile.VARIABLE, author);
+        try {
+            return run("config set example/" + writes + " 1 --review");
+        } finally {
+            environment.put(AccessFile.VARIABLE, approver);
         }
     }
 

@@ -91,6 +91,13 @@ public abstract class AskingCommand extends PrintingCommand {
         }
     }
 
+    /** Prints a line to standard error, unless JSON output reserves that stream for a problem. */
+    public final void note(String line) {
+        if (!form.isJson()) {
+            terminal.err().println(line);
+        }
+    }
+
     public static void requireCount(CommandSpec spec, String flag, long count) {
         if (count < 1) {
             throw new ParameterException(spec.commandLine(), flag + " must be 1 or more, was " + count);

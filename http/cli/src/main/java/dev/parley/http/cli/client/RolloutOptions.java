@@ -52,6 +52,13 @@ public final class RolloutOptions {
         silent = silentDefault;
     }
 
+    /** Replaces the default of {@code --silent}. */
+    void defaultSilentTo(String clients) {
+        if (!command.commandLine().getParseResult().hasMatchedOption("--silent")) {
+            silent = clients;
+        }
+    }
+
     /** The fields {@code stages} and {@code stop_when} of a request; empty without {@code --stage}. */
     public Optional<ObjectNode> fields() {
         if (stages.isEmpty()) {

@@ -29,7 +29,7 @@ public final class UnsealOption {
     }
 
     public static boolean isRefusal(CommandFailure failure) {
-        return failure.problem().path("type").asText().endsWith(":would-unseal");
+        return failure.type().equals("would-unseal");
     }
 
     /** @param alternative how to store the plain text anyway */

@@ -3,12 +3,16 @@ package dev.parley.http.cli.config;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.ChangeOptions;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.console.FreeText;
 import dev.parley.http.cli.console.Terminal;
+import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,6 +25,16 @@ public final class ConfigDeleteCommand extends AskingCommand {
     @Option(names = "--prefix", description = "Deletes every entry whose path begins with <path>, in one release.")
     boolean isPrefix;
 
+    @Option(
+            names = "--comment",
+            converter = FreeText.class,
+            paramLabel = "<text>",
+            description = "Kept in the history.")
+    String comment = "";
+
+    @Mixin
+    ChangeOptions change = new ChangeOptions();
+
     @Parameters(paramLabel = "<path>")
     String path = "";
 
@@ -30,12 +44,17 @@ public final class ConfigDeleteCommand extends AskingCommand {
 
     @Override
     public void run() {
+        if (change.isDeferred()) {
+            defer();
+            return;
+        }
         long deleted = isPrefix ? deletePrefix() : deleteEntry();
         print(Endpoint.JSON.createObjectNode().put("deleted", deleted), Long.toString(deleted));
     }
 
     private long deleteEntry() {
-        long deleted = Long.parseLong(delete("/v1/config/" + Endpoint.encode(path))
+        String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
+        long deleted = Long.parseLong(change.send("/v1/config/" + Endpoint.encode(path) + query, this::delete)
                 .header("Parley-Deleted")
                 .orElse("0"));
         if (deleted == 0) {
@@ -57,7 +76,28 @@ public final class ConfigDeleteCommand extends AskingCommand {
         }
     }
 
+    private void defer() {
+        ObjectNode release = release();
+        if (release.path("changes").isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, "there is nothing to delete at " + path);
+        }
+        change.printResult(this, send(release));
+    }
+
     private long deletePrefix() {
+        ObjectNode release = release();
+        if (!release.path("changes").isEmpty()) {
+            send(release);
+        }
+        return release.path("changes").size();
+    }
+
+    private NodeAnswer send(ObjectNode release) {
+        return change.send(change.url(), url -> post(url, change.body(release, comment)));
+    }
+
+    /** The release that deletes the selected entries. */
+    private ObjectNode release() {
         if (path.isEmpty()) {
             // An unset shell variable must not delete the whole configuration.
             throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty");
@@ -65,19 +105,18 @@ public final class ConfigDeleteCommand extends AskingCommand {
         NodeAnswer present = read(path);
         ObjectNode release = Endpoint.JSON.createObjectNode();
         ArrayNode changes = release.putArray("changes");
-        present.json().fieldNames().forEachRemaining(entry -> changes.addObject()
-                .put("path", entry)
-                .put("delete", true));
-        if (!changes.isEmpty()) {
-            // Without this condition, an entry that is added after the read would silently survive.
-            long revision = Long.parseLong(present.header("Parley-Revision").orElse("0"));
-            release.putObject("unchanged")
-                    .put("since", revision)
-                    .putArray("prefixes")
-                    .add(path);
-            post("/v1/config-releases", release);
-        }
-        return changes.size();
+        present.json()
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(entry -> isPrefix || entry.equals(path))
+                .forEach(entry -> changes.addObject().put("path", entry).put("delete", true));
+        // Without this condition, an entry that is added after the read would silently survive.
+        long revision = Long.parseLong(present.header("Parley-Revision").orElse("0"));
+        release.putObject("unchanged")
+                .put("since", revision)
+                .putArray("prefixes")
+                .add(path);
+        return release;
     }
 
     private NodeAnswer read(String prefix) {

@@ -1,9 +1,11 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.ChangeOptions;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.ExitCode;
@@ -14,18 +16,28 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code parley config secrets}: shows which secrets need which key, and moves them to the current key. */
 @Command(name = "secrets", description = "Lists the stored secrets with the keys that they need. No secret is shown.")
 public final class ConfigSecretsCommand extends AskingCommand {
+    /** A node that lacks the new key votes against the change, so a unanimous vote keeps the secret usable. */
+    private static final String UNANIMOUS = "?quorum=all";
+
     @Option(
             names = "--reseal",
             description = "First seals them again with the current key, which is the first in the node's key file.")
     boolean reseals;
+
+    @Mixin
+    ChangeOptions change = new ChangeOptions();
 
     @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
     String prefix = "";
@@ -36,6 +48,10 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     @Override
     public void run() {
+        if (change.isDeferred()) {
+            resealTogether();
+            return;
+        }
         List<String> failures = reseals ? resealAll() : List.of();
         print(secrets(), Listing.table(ConfigSecretsCommand::line, "path", "keys", "state", "staged", "problem"));
         if (!failures.isEmpty()) {
@@ -66,17 +82,14 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     /** Each entry is a change of its own, so an interrupted run can simply be repeated. Returns a line for each entry that failed. */
     private List<String> resealAll() {
-        List<JsonNode> outdated = secrets()
-                .valueStream()
-                .filter(secret -> !secret.path("state").asText().equals("current"))
-                .toList();
+        List<JsonNode> outdated = outdated();
         List<String> failures = new ArrayList<>();
         for (JsonNode secret : outdated) {
             try {
-                reseal(secret);
+                resealed(secret).ifPresent(value -> store(secret, value));
             } catch (CommandFailure failure) {
-                boolean concernsEntry = failure.exitCode() == ExitCode.FAILED
-                        || failure.problem().path("type").asText().endsWith(":key-missing");
+                boolean concernsEntry =
+                        failure.exitCode() == ExitCode.FAILED || failure.type().equals("key-missing");
                 String line = secret.path("path").asText() + ": " + failure.getMessage();
                 if (!concernsEntry) {
                     throw failure.withMessage("resealing stopped at " + line);
@@ -92,7 +105,45 @@ public final class ConfigSecretsCommand extends AskingCommand {
         return failures;
     }
 
-    private void reseal(JsonNode secret) {
+    /** Reseals all entries in one change, because the first of several reviews of a layer would outdate the others. */
+    private void resealTogether() {
+        if (!reseals) {
+            throw new CommandFailure(ExitCode.USAGE, "--review and --stage need --reseal");
+        }
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        long revision = Long.parseLong(get("/v1/config-secrets?prefix=" + Endpoint.encode(prefix))
+                .header("Parley-Revision")
+                .orElse("0"));
+        ArrayNode unchanged =
+                release.putObject("unchanged").put("since", revision).putArray("prefixes");
+        ArrayNode changes = release.putArray("changes");
+        Set<String> layers = new TreeSet<>();
+        for (JsonNode secret : outdated()) {
+            String path = secret.path("path").asText();
+            try {
+                resealed(secret).ifPresent(value -> changes.add(ChangeOptions.entry(path, value.unsafeArray())));
+            } catch (CommandFailure failure) {
+                throw failure.withMessage("nothing was resealed because of " + path + ": " + failure.getMessage());
+            }
+            SealedText.layerOf(path).ifPresent(layers::add);
+        }
+        if (changes.isEmpty()) {
+            note("all secrets already use the current key");
+            return;
+        }
+        layers.forEach(unchanged::add);
+        change.printResult(
+                this, change.send(change.url() + UNANIMOUS, url -> post(url, change.body(release, "resealed"))));
+    }
+
+    private List<JsonNode> outdated() {
+        return secrets()
+                .valueStream()
+                .filter(secret -> !secret.path("state").asText().equals("current"))
+                .toList();
+    }
+
+    private Optional<Bytes> resealed(JsonNode secret) {
         if (secret.path("staged").asBoolean()) {
             throw new CommandFailure(ExitCode.FAILED, "the value belongs to a roll-out; finish or abort that first");
         }
@@ -102,22 +153,22 @@ public final class ConfigSecretsCommand extends AskingCommand {
         String entry = path.substring(layer.length());
         JsonNode entries = Sealing.entries(this, layer);
         if (!entries.has(entry)) {
-            return; // The entry was deleted after it was listed.
+            return Optional.empty(); // The entry was deleted after it was listed.
         }
         // Of two entries with one name the newer one wins, so a rewrite could change what applications get.
         Sealing.overlapping(entries, entry).ifPresent(other -> {
             throw new CommandFailure(ExitCode.FAILED, layer + other + " defines the same name; remove one of the two");
         });
-        Bytes value = SealedText.replace(
+        return Optional.of(SealedText.replace(
                 Bytes.utf8(entries.path(entry).toString()),
-                text -> Sealing.reseal(this, layer, text).json().path("sealed").asText());
+                text -> Sealing.reseal(this, layer, text).json().path("sealed").asText()));
+    }
+
+    private void store(JsonNode secret, Bytes value) {
         Map<String, String> headers = new HashMap<>(JSON);
         headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
-        // A node that lacks the new key votes against the change, so a unanimous vote keeps the secret usable.
-        ask(
-                "PUT",
-                "/v1/config/" + Endpoint.encode(path) + "?quorum=all&comment=resealed",
-                value.unsafeArray(),
-                headers);
+        change.send(
+                "/v1/config/" + Endpoint.encode(secret.path("path").asText()) + UNANIMOUS + "&comment=resealed",
+                url -> ask("PUT", url, value.unsafeArray(), headers));
     }
 }

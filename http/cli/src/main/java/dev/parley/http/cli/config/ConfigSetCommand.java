@@ -1,8 +1,10 @@
 package dev.parley.http.cli.config;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.ChangeOptions;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.client.UnsealOption;
@@ -55,6 +57,9 @@ public final class ConfigSetCommand extends AskingCommand {
     UnsealOption unseal = new UnsealOption();
 
     @Mixin
+    ChangeOptions change = new ChangeOptions();
+
+    @Mixin
     IfRevision ifRevision = new IfRevision();
 
     @Option(names = "--author", converter = OneLine.class, paramLabel = "<name>", description = "Kept in the history.")
@@ -87,13 +92,12 @@ public final class ConfigSetCommand extends AskingCommand {
         if (!author.isEmpty()) {
             headers.put("Parley-Author", author);
         }
-        String query = "?quorum=" + Endpoint.encode(quorum) + "&applied=" + Endpoint.encode(applied)
-                + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
+        if (change.isDeferred() && !applied.equals("none")) {
+            throw new ParameterException(spec.commandLine(), "--applied cannot be combined with --stage or --review");
+        }
         byte[] value = value();
         try {
-            var answer =
-                    unseal.send("/v1/config/" + Endpoint.encode(path) + query, url -> ask("PUT", url, value, headers));
-            print(answer, answer.json().path("revision").toString());
+            change.printResult(this, change.isDeferred() ? defer(value, headers) : put(value, headers));
         } catch (CommandFailure failure) {
             throw failure.status() == 400 && isPlainText(value)
                     ? failure.withMessage("the value must be JSON, in which a text has quotes: '\"" + text(value)
@@ -105,6 +109,23 @@ public final class ConfigSetCommand extends AskingCommand {
                     .println("warning: " + other
                             + " defines the same name and stays as it is; remove the old value there"));
         }
+    }
+
+    private NodeAnswer put(byte[] value, Map<String, String> headers) {
+        String query = "?quorum=" + Endpoint.encode(quorum) + "&applied=" + Endpoint.encode(applied)
+                + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
+        return send("PUT", "/v1/config/" + Endpoint.encode(path) + query, value, headers);
+    }
+
+    private NodeAnswer defer(byte[] value, Map<String, String> headers) {
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        release.putArray("changes").add(ChangeOptions.entry(path, value));
+        byte[] body = change.body(release, comment).toString().getBytes(StandardCharsets.UTF_8);
+        return send("POST", change.url() + "?quorum=" + Endpoint.encode(quorum), body, headers);
+    }
+
+    private NodeAnswer send(String method, String target, byte[] body, Map<String, String> headers) {
+        return unseal.send(target, attempt -> change.send(attempt, url -> ask(method, url, body, headers)));
     }
 
     private Optional<String> otherSpelling(String layer) {

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config;
 
 import dev.parley.http.cli.client.AskingCommand;
+import dev.parley.http.cli.client.EmergencyOption;
 import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.CommandFailure;
@@ -9,6 +10,7 @@ import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.output.Listing;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,6 +53,9 @@ public final class SchemaCommands extends CommandGroup {
         @Spec
         CommandSpec spec = CommandSpec.create();
 
+        @Mixin
+        EmergencyOption emergency = new EmergencyOption();
+
         Attach(Terminal terminal) {
             super(terminal);
         }
@@ -58,8 +63,9 @@ public final class SchemaCommands extends CommandGroup {
         @Override
         public void run() {
             try {
-                NodeAnswer response =
-                        ask("PUT", path(prefix) + (force ? "?force=true" : ""), content(spec, 1, schema), JSON);
+                NodeAnswer response = emergency.send(
+                        path(prefix) + (force ? "?force=true" : ""),
+                        url -> ask("PUT", url, content(spec, 1, schema), JSON));
                 print(response, response.json().path("revision").asText());
             } catch (CommandFailure failure) {
                 throw failure.status() == 409
@@ -111,13 +117,16 @@ public final class SchemaCommands extends CommandGroup {
         @Parameters(paramLabel = "<prefix>")
         String prefix = "";
 
+        @Mixin
+        EmergencyOption emergency = new EmergencyOption();
+
         Delete(Terminal terminal) {
             super(terminal);
         }
 
         @Override
         public void run() {
-            delete(path(prefix));
+            emergency.send(path(prefix), this::delete);
             print(Endpoint.JSON.createObjectNode().put("removed", prefix), "removed the schema of " + prefix);
         }
     }

@@ -32,6 +32,17 @@ public final class CommandFailure extends RuntimeException {
         return problem.path("status").asInt();
     }
 
+    /** The name of the node's problem type, such as {@code frozen}; empty if the failure did not come from a node. */
+    public String type() {
+        String urn = problem.path("type").asText();
+        return urn.substring(urn.lastIndexOf(':') + 1);
+    }
+
+    /** The same failure with a further line that says what the user can do. */
+    public CommandFailure withAdvice(String advice) {
+        return withMessage(getMessage() + "\n  " + advice);
+    }
+
     /** The same failure in words that fit the command better. */
     public CommandFailure withMessage(String message) {
         return new CommandFailure(exitCode, message, problem);

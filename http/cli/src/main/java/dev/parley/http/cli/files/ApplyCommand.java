@@ -2,7 +2,7 @@ package dev.parley.http.cli.files;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.client.RolloutOptions;
+import dev.parley.http.cli.client.ChangeOptions;
 import dev.parley.http.cli.console.FreeText;
 import dev.parley.http.cli.console.Terminal;
 import java.util.Optional;
@@ -16,14 +16,8 @@ import picocli.CommandLine.Option;
         description = "Stores configuration files as one release and prints its revision; with --stage, starts one"
                 + " roll-out and prints its id.")
 public final class ApplyCommand extends FilesCommand {
-    /**
-     * A pipeline has nobody watching, so a stage must produce evidence. A share rather than a count, because in a large fleet some client is
-     * always still restarting when a stage ends.
-     */
-    private static final String SILENT_DEFAULT = "50%";
-
     @Mixin
-    RolloutOptions rollout = new RolloutOptions(SILENT_DEFAULT);
+    ChangeOptions change = new ChangeOptions();
 
     @Option(
             names = "--if-revision",
@@ -44,7 +38,7 @@ public final class ApplyCommand extends FilesCommand {
 
     @Override
     public void run() {
-        Optional<ObjectNode> stages = rollout.fields();
+        boolean isDeferred = change.isDeferred();
         FilePlan plan = plan();
         long since = ifRevision.orElse(plan.revision());
         if (since > plan.revision()) {
@@ -52,26 +46,21 @@ public final class ApplyCommand extends FilesCommand {
         }
         PlanReport.leftovers(plan).forEach(this::note);
         if (!plan.hasChanges()) {
-            printUnchanged(plan, stages.isPresent());
+            printUnchanged(plan, isDeferred);
             return;
         }
         dryRun(plan, since);
-        ObjectNode body = plan.release(since);
-        stages.ifPresent(body::setAll);
-        if (!comment.isEmpty()) {
-            body.put("comment", comment);
-        }
-        ObjectNode result = (ObjectNode) send(stages.isPresent() ? "/v1/config-rollouts" : RELEASES, body, plan)
-                .json();
-        print(
-                withPlan(result, plan),
-                result.path(stages.isPresent() ? "id" : "revision").asText());
+        ObjectNode body = change.body(plan.release(since), comment);
+        ObjectNode result = (ObjectNode)
+                change.send(change.url(), url -> send(url, body, plan)).json();
+        print(withPlan(result, plan), change.result(result));
+        change.noteNextStep(this, result);
     }
 
-    /** In place of a roll-out's id nothing is printed, because a script would mistake a revision for an id. */
-    private void printUnchanged(FilePlan plan, boolean isStaged) {
+    /** In place of the id of a roll-out or review nothing is printed, because a script would mistake a revision for an id. */
+    private void printUnchanged(FilePlan plan, boolean isDeferred) {
         note("nothing differs from revision " + plan.revision());
-        if (!isStaged || form.isJson()) {
+        if (!isDeferred || form.isJson()) {
             ObjectNode result = JsonNodeFactory.instance.objectNode();
             result.putArray("paths");
             print(withPlan(result.put("revision", plan.revision()), plan), Long.toString(plan.revision()));

@@ -187,13 +187,6 @@ abstract class FilesCommand extends AskingCommand {
         }
     }
 
-    /** With JSON output, standard error is reserved for a problem, and the result carries the notes. */
-    final void note(String line) {
-        if (!form.isJson()) {
-            terminal.err().println(line);
-        }
-    }
-
     /** Has a node check the changes without making them, and warns of their effect on applications. */
     final void dryRun(FilePlan plan, long since) {
         PlanEffect.renamedVariables(plan).forEach(this::warn);

@@ -6,7 +6,7 @@ import dev.parley.http.cli.client.Endpoint;
 import dev.parley.store.data.Bytes;
 
 /** Compares values, and hides the sealed text in them. */
-final class JsonValues {
+public final class JsonValues {
     static final String SEALED = "(sealed)";
 
     private JsonValues() {}
@@ -31,6 +31,13 @@ final class JsonValues {
 
     private static boolean hasExponent(JsonNode number) {
         return number.asText().contains("e") || number.asText().contains("E");
+    }
+
+    /** The value as people see it in a plan or a review. */
+    public static String shown(JsonNode value) {
+        return value.isTextual() && SealedText.occursIn(value)
+                ? SEALED
+                : masked(value).toString();
     }
 
     /** A copy with {@link #SEALED} in place of every sealed string. */

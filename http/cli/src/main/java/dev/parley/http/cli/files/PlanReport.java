@@ -1,6 +1,5 @@
 package dev.parley.http.cli.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -45,8 +44,8 @@ final class PlanReport {
 
     private static String line(Item item) {
         String path = shown(item.path()) + "  ";
-        String from = item.from().map(PlanReport::shown).orElse("");
-        String to = item.to().map(value -> shown(value.value())).orElse("");
+        String from = item.from().map(JsonValues::shown).orElse("");
+        String to = item.to().map(value -> JsonValues.shown(value.value())).orElse("");
         return switch (item.kind()) {
             case ADD -> "+ " + path + to;
             case CHANGE ->
@@ -79,12 +78,6 @@ final class PlanReport {
         boolean isPlain =
                 !path.isEmpty() && path.strip().equals(path) && path.chars().noneMatch(Character::isISOControl);
         return isPlain ? shortened : TextNode.valueOf(shortened).toString();
-    }
-
-    private static String shown(JsonNode value) {
-        return value.isTextual() && SealedText.occursIn(value)
-                ? JsonValues.SEALED
-                : JsonValues.masked(value).toString();
     }
 
     static ObjectNode json(FilePlan plan) {

@@ -1,0 +1,142 @@
+// Changes that wait for the approval of another user, and the protections that require it.
+import { at, fetchRaw, get, write } from '../../lib/api.js';
+import { fill, h, refill, repeat } from '../../lib/dom.js';
+import { count, moment, number } from '../../lib/format.js';
+import { parseJson } from '../../lib/json.js';
+import { ask, badge, button, empty, failure, field, loading, panel, table, toast } from '../../lib/parts.js';
+import { OMITTED, longTable } from './cells.js';
+import { changeTable } from './plan.js';
+import { scopeText } from './protection.js';
+import { stageText } from './release.js';
+
+const REVIEWS = '/v1/config-reviews';
+const KIND = { open: 'accent', submitted: 'accent', outdated: 'warn', applied: 'good', rejected: 'bad' };
+
+export function reviews({ place, params, signal, go }) {
+  const chosen = h('div.parts', { hidden: true });
+  const lists = h('div.parts', loading('reviews'));
+  fill(place, h('div.parts', chosen, lists));
+  let drawnLists = '';
+  let drawnReview = '';
+  /** The review that is shown if the address names none. A newer review must not replace it while the user is reading. */
+  let first;
+  const chosenId = () => params.get('review') ?? first;
+
+  async function load() {
+    try {
+      const [{ items }, protections] = await Promise.all([get(REVIEWS, {}, signal), get('/v1/config-protections', {}, signal)]);
+      first ??= items.find(({ state }) => state === 'open')?.id;
+      const text = JSON.stringify([items, protections.items]);
+      if (text !== drawnLists) refill(lists, reviewList(items, go), protectionList(protections.items));
+      drawnLists = text;
+      const id = chosenId();
+      chosen.hidden = !id;
+      if (id) await show(id, JSON.stringify(items.find((item) => item.id === id) ?? id));
+    } catch (problem) {
+      drawnLists = '';
+      if (!signal.aborted) fill(lists, failure(problem, load));
+    }
+  }
+
+  /** The values can be large, so they are fetched again only when the review's summary changes. */
+  async function show(id, summary) {
+    if (summary === drawnReview) return;
+    try {
+      const json = await (await fetchRaw(at(REVIEWS, id), { signal })).text();
+      if (id !== chosenId()) return;
+      refill(chosen, details(json));
+      drawnReview = summary;
+    } catch (problem) {
+      drawnReview = '';
+      if (!signal.aborted) refill(chosen, failure(problem));
+    }
+  }
+
+  function details(json) {
+    const review = JSON.parse(json);
+    const isUndecided = review.state === 'open' || review.state === 'outdated';
+    return h('section.panel.rollout', { 'aria-label': `Review ${review.id}` },
+      h('div',
+        h('header', h('h2', `Review ${review.id}`), badge(review.state, KIND[review.state]), h('div.actions',
+          isUndecided && button('Reject…', () => reject(review), { kind: 'danger' }),
+          review.state === 'open' && button('Approve…', () => approve(review), { kind: 'primary', disabled: !review.may_approve }))),
+        h('div.content',
+          h('p.soft', 'Requested ', h('time', { datetime: review.at }, moment(review.at)), ' by ', h('strong', review.author), review.comment && `: ${review.comment}`),
+          h('p', { class: `notice ${KIND[review.state]}` }, h('span', review.approved_by.length > 0 && `Approved by ${review.approved_by.join(', ')}. `, status(review))),
+          h('p', delivery(review)))),
+      changesOf(json));
+  }
+
+  async function approve(review) {
+    const effect = review.approvals_missing > 1 ? 'The change also needs the approval of another user.' : ['Yours is the last approval that the change needs. ', delivery(review)];
+    const done = await ask({ title: `Approve review ${review.id}?`, action: 'Approve', body: h('p', effect), act: () => write('POST', `${at(REVIEWS, review.id)}:approve`) });
+    if (done) toast(`Approved review ${review.id}`);
+    load();
+  }
+
+  async function reject({ id }) {
+    const comment = h('input', { maxlength: 1000 });
+    const done = await ask({
+      title: `Reject review ${id}?`, action: 'Reject', kind: 'danger', body: [h('p', 'A rejected review cannot be opened again.'), field('Comment', comment)],
+      act: () => write('POST', `${at(REVIEWS, id)}:reject`, { params: { comment: comment.value || null } }),
+    });
+    if (done) toast(`Rejected review ${id}`);
+    load();
+  }
+
+  repeat(2000, signal, load);
+  return (next) => { params = next; load(); };
+}
+
+function status(review) {
+  switch (review.state) {
+    case 'open': return [
+      `The change still needs ${count(review.approvals_missing, 'approval')}${review.approver_roles.length ? ` from ${review.approver_roles.join(', ')}` : ''}.`,
+      !review.may_approve && ' You cannot add one: each approver counts once, must be allowed to make the change, and must not be its author.'];
+    case 'outdated': return review.reason;
+    case 'rejected': return ['Rejected', review.rejected_by && ` by ${review.rejected_by}`, review.reason ? `: ${review.reason}` : '.'];
+    case 'applied': return review.rollout
+      ? ['The approval started ', h('a', { href: `config?view=rollouts&rollout=${review.rollout}` }, `roll-out ${review.rollout}`), '.']
+      : `The change was published as revision ${review.revision}.`;
+    default: return 'The nodes are validating the change.';
+  }
+}
+
+function delivery({ stages, stop_when: thresholds, healthy }) {
+  if (!stages) return 'The change goes to all clients at once.';
+  return ['The change is rolled out in the stages ', h('code', stages.map(stageText).join(' ')),
+    `, with the thresholds ${thresholds.rejected} for rejections and ${thresholds.silent} for silent clients`, healthy && [', and the health query ', h('code', healthy)], '.'];
+}
+
+function changesOf(json) {
+  const changes = parseJson(json).get('changes');
+  if (!changes) return h('p.content.soft', 'To see the values, you need the permission “read config” on all paths of the review.');
+  // A closed review keeps only its paths.
+  if (!changes.every((change) => change.has('value') || change.has('delete'))) return longTable('Changes', [{ name: 'Path', kind: 'mono', cell: (change) => change.get('path') }], changes);
+  return changeTable(changes.map((change) => ({
+    path: change.get('path'), before: change.has('current_omitted') ? OMITTED : change.get('current'), after: change.get('value'),
+  })));
+}
+
+function reviewList(items, go) {
+  if (!items.length) return empty('No reviews yet', ['When you publish a change that ', h('code', 'parley config protect'), ' covers, the console offers to ask for a review.']);
+  return panel('All reviews', table('Reviews', [
+    { name: 'Id', kind: 'narrow', cell: ({ id }) => button(id, () => go({ review: id }), { kind: 'link', 'aria-label': `Show review ${id}` }) },
+    { name: 'Paths', kind: 'mono', cell: (review) => [review.paths[0], review.count > 1 && ` and ${number(review.count - 1)} more`] },
+    { name: 'State', cell: ({ state }) => badge(state, KIND[state]) },
+    { name: 'Requested', cell: (review) => h('time', { datetime: review.at }, moment(review.at)) },
+    { name: 'Author', cell: ({ author }) => author },
+    { name: 'Approved by', cell: (review) => review.approved_by.join(', ') },
+    { name: 'Comment', cell: ({ comment }) => comment },
+  ], items));
+}
+
+function protectionList(items) {
+  return items.length > 0 && panel('Protections', table('Protections', [
+    { name: 'Covers', cell: scopeText },
+    { name: 'Approvals', cell: ({ approvals }) => approvals },
+    { name: 'Approvers', cell: ({ approvers }) => approvers.join(', ') || 'any writer' },
+    { name: 'Exempt users', cell: ({ except }) => except.join(', ') || 'none' },
+    { name: 'Roll-out', cell: (protection) => (protection.staged ? `required, first stage at least ${protection.min_duration}` : 'optional') },
+  ], items));
+}
