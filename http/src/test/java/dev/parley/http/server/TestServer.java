@@ -237,6 +237,10 @@ public final class TestServer implements AutoCloseable {
     public static AccessControl openAccess() {
         Replica replica = new FixedReplica(
                 submission -> new Replica.Result.Unknown(), new Reading.Unavailable(Replica.Refusal.NOT_READY));
+        return access(replica);
+    }
+
+    public static AccessControl access(Replica replica) {
         return access(services(replica, () -> 0));
     }
 

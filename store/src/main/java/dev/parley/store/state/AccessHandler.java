@@ -187,7 +187,11 @@ final class AccessHandler {
             return Optional.of(new Outcome.AccessUnknown("user", put.user()));
         }
         boolean own = submission.user().equals(put.user());
-        return own ? Optional.empty() : lacking(run, submission, user.get().roles());
+        Optional<Outcome> denied =
+                own ? Optional.empty() : lacking(run, submission, user.get().roles());
+        return denied.isEmpty() && user.get().binding() instanceof UserBinding.Person
+                ? IssuerHandler.tokenLimitRefusal(run)
+                : denied;
     }
 
     /** The refusal when roles allow something that the user who asks may not do. */

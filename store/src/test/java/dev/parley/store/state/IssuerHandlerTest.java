@@ -146,6 +146,15 @@ final class IssuerHandlerTest {
     }
 
     @Test
+    void peopleCannotUseUpTheTokensOfOtherUsers() {
+        SystemKeys.putNumber(script.map, SystemKeys.accessCount(Family.TOKEN.text()), 89_999);
+        stores(signIn("1", "bob", "admins"));
+        assertInstanceOf(Outcome.LimitReached.class, run(signIn("1", "bob", "admins")));
+        assertInstanceOf(Outcome.LimitReached.class, run(new AccessCommand.PutToken("own", "bob", Bytes.EMPTY, DAY)));
+        stores(new AccessCommand.PutToken("local", "ann", Bytes.EMPTY, DAY));
+    }
+
+    @Test
     void theLastLocalAdministratorCannotBeReplacedByAPerson() {
         stores(signIn("1", "bob", "root"));
         refuses(new AccessCommand.DeleteUser("ann"));

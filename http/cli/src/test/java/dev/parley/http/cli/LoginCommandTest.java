@@ -80,6 +80,22 @@ final class LoginCommandTest {
     }
 
     @Test
+    void logoutDoesNotRelyOnANodeThatDoesNotKnowTheToken() throws IOException {
+        try (var unaware = new SignInCluster()) {
+            String lagging = "127.0.0.1:" + unaware.first.port();
+            String token = AccessFile.firstLine(
+                    Path.of(logIn(first + "," + lagging).path("file").asText()));
+            run("logout --endpoint " + lagging + "," + first).output();
+            assertEquals(401, cluster.first.get("/v1/access", token).status());
+
+            String id = logIn(first + "," + lagging).path("id").asText();
+            CommandRun unconfirmed = run("logout --endpoint " + lagging);
+            unconfirmed.output();
+            assertTrue(unconfirmed.errors().contains("parley token remove " + id), unconfirmed::errors);
+        }
+    }
+
+    @Test
     void loginSaysWhatIsMissing() {
         run("login").assertFails(ExitCode.FAILED, "before a code was pasted");
         run("login --issuer crop").assertFails(ExitCode.USAGE, "--issuer must be one of corp");

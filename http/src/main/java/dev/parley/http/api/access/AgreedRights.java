@@ -249,6 +249,13 @@ final class AgreedRights implements AutoCloseable {
         return look((view, revision) -> Access.user(view, name, revision)).isPresent();
     }
 
+    /** With a certificate, a person could keep the roles of the last sign-in after the issuer has withdrawn them. */
+    boolean mayUseCertificate(String name) {
+        return look((view, revision) -> Access.user(view, name, revision))
+                .filter(user -> !(user.binding() instanceof UserBinding.Person))
+                .isPresent();
+    }
+
     Optional<Access.Token> token(String id) {
         return look((view, revision) -> Access.token(view, id, revision));
     }

@@ -179,7 +179,7 @@ final class Authenticator {
     Optional<Proof> ofCertificate(ClientCertificate certificate) {
         String user = certificate.commonName();
         long ends = certificate.expiresAtMillis();
-        BooleanSupplier counts = () -> ends > epochMillis.getAsLong() && rights.isUser(user);
+        BooleanSupplier counts = () -> ends > epochMillis.getAsLong() && rights.mayUseCertificate(user);
         return counts.getAsBoolean()
                 ? Optional.of(new Proof(user, counts, ends, CERTIFICATE + ends + " " + user))
                 : Optional.empty();

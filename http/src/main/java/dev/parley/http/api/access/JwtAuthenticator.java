@@ -3,6 +3,7 @@ package dev.parley.http.api.access;
 import dev.parley.http.api.access.Authenticator.Proof;
 import dev.parley.http.oidc.InvalidJwt;
 import dev.parley.http.oidc.Jwt;
+import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.merkle.Sha256;
@@ -45,6 +46,10 @@ final class JwtAuthenticator {
         List<Proof> matches = new ArrayList<>();
         for (Issuers.Signer signer :
                 issuers.verify(jwt, issuer -> issuer.settings().url().equals(jwt.issuer()))) {
+            if (isFromSignIn(jwt, signer.issuer().settings())) {
+                throw new InvalidJwt("The JWT's claim nonce or azp shows that it was issued for a sign-in."
+                        + " People use parley login, and a workload needs its own client at the issuer.");
+            }
             Map<String, List<String>> values = new HashMap<>();
             rights.workloads().forEach((user, binding) -> {
                 if (binding.issuer().equals(signer.issuer().name())
@@ -64,6 +69,12 @@ final class JwtAuthenticator {
         }
         cache.put(authorization, matches.getFirst());
         return matches.getFirst();
+    }
+
+    /** A person's ID token has the same issuer, keys and audience as a workload's JWT (RFC 8725, section 3.12). */
+    private static boolean isFromSignIn(Jwt jwt, IssuerSettings issuer) {
+        return issuer.signsInPeople()
+                && (jwt.claims().containsKey("nonce") || jwt.values("azp").contains(issuer.audience()));
     }
 
     private static boolean hasClaims(UserBinding.Workload binding, Function<String, List<String>> valuesOf) {

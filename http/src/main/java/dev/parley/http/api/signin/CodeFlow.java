@@ -46,7 +46,14 @@ final class CodeFlow {
                 "code_challenge", attempt.codeChallenge(),
                 "code_challenge_method", "S256"));
         try {
-            URI endpoint = issuers.provider().discover(settings).endpoint("authorization_endpoint");
+            Discovery discovery = issuers.provider().discover(settings);
+            // RFC 9700, section 2.1.1. A missing list proves nothing, because providers need not publish it.
+            if (settings.clientSecret().isEmpty()
+                    && discovery.fields().get("code_challenge_methods_supported") instanceof List<?> methods
+                    && !methods.contains("S256")) {
+                throw unavailable(issuer, "It does not support PKCE with S256, so Parley needs a client secret.");
+            }
+            URI endpoint = discovery.endpoint("authorization_endpoint");
             return endpoint.toASCIIString() + (endpoint.getRawQuery() == null ? "?" : "&") + query;
         } catch (ProviderFailure failure) {
             throw unavailable(issuer, String.valueOf(failure.getMessage()));

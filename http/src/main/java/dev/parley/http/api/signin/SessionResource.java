@@ -20,6 +20,10 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.UserBinding;
+import dev.parley.store.command.AccessCommand;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.Command.Precondition.Match;
 import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
@@ -116,14 +120,26 @@ public final class SessionResource implements Resource {
 
     private Answer startSession(
             Access.Issuer issuer, SignedInPerson person, TokenSecret secret, Trail trail, Duration timeout) {
-        Optional<String> knownName = nameOf(new UserBinding.Person(issuer.name(), person.subject()), timeout);
-        String user = knownName.orElse(person.name());
+        Optional<Access.User> known = userOf(new UserBinding.Person(issuer.name(), person.subject()), timeout);
+        String user = known.map(Access.User::name).orElse(person.name());
         trail.by(user);
-        List<String> roles = issuer.settings().rolesOf(person.groups());
+        if (person.groups().isEmpty()) {
+            String effect = known.filter(stored -> !stored.roles().isEmpty())
+                    .map(stored -> removeRoles(stored, trail, timeout)
+                            ? " Your other sessions have lost their roles."
+                            : " Your other sessions may still have their roles.")
+                    .orElse("");
+            throw SignInRefusal.GROUPS_MISSING.because(
+                    "The ID token has no claim " + issuer.settings().groupsClaim()
+                            + ". Either you are in no group, or the issuer is not set up to put groups into ID tokens."
+                            + effect);
+        }
+        List<String> groups = person.groups().get();
+        List<String> roles = issuer.settings().rolesOf(groups);
         // Anybody can have an account with a public issuer, so strangers must not reach the log.
-        if (roles.isEmpty() && knownName.isEmpty()) {
+        if (roles.isEmpty() && known.isEmpty()) {
             throw SignInRefusal.NO_ROLE.because("The issuer " + issuer.name() + " maps none of the groups of " + user
-                    + " to a role. The groups are " + SignInRefusal.quote(String.join(", ", person.groups())) + ".");
+                    + " to a role. The groups are " + SignInRefusal.quote(String.join(", ", groups)) + ".");
         }
         var command = new IssuerCommand.SignIn(
                 issuer.name(),
@@ -133,9 +149,7 @@ public final class SessionResource implements Resource {
                 secret.id(),
                 secret.hash(cluster),
                 environment.epochMillis().getAsLong() + SESSION.toMillis());
-        Result result =
-                replica.submit(Submission.of(command).by(Submission.OPERATOR).from(trail.origin()), timeout);
-        access.refresh();
+        Result result = submit(command, trail, timeout);
         return switch (result) {
             case Result.Decided(Outcome.AccessStored stored, long revision) -> {
                 trail.reached(revision);
@@ -147,13 +161,29 @@ public final class SessionResource implements Resource {
         };
     }
 
+    /**
+     * Keycloak omits the groups claim once a person has left the last group. The precondition protects a user that has been changed or
+     * deleted since it was read. Returns whether the cluster confirmed the removal.
+     */
+    private boolean removeRoles(Access.User user, Trail trail, Duration timeout) {
+        var unchanged = new Precondition(new Match.OneOf(List.of(user.revision())), new Match.Absent());
+        var command = new Command.WhenMatches(unchanged, new AccessCommand.PutUser(user.name(), List.of(), ""));
+        return submit(command, trail, timeout) instanceof Result.Decided decided
+                && decided.outcome() instanceof Outcome.AccessStored;
+    }
+
+    private Result submit(Command command, Trail trail, Duration timeout) {
+        Result result =
+                replica.submit(Submission.of(command).by(Submission.OPERATOR).from(trail.origin()), timeout);
+        access.refresh();
+        return result;
+    }
+
     /** A person keeps the name of the first sign-in. With a second name, an author could approve their own change. */
-    private Optional<String> nameOf(UserBinding.Person binding, Duration timeout) {
+    private Optional<Access.User> userOf(UserBinding.Person binding, Duration timeout) {
         try (OpenRead read = staleRead(timeout)) {
-            return Access.all(read.view(), Access.Family.USER, read.revision()).stream()
-                    .filter(entry ->
-                            entry instanceof Access.User user && user.binding().equals(binding))
-                    .map(Access.Entry::name)
+            return Access.users(read.view(), read.revision()).stream()
+                    .filter(user -> user.binding().equals(binding))
                     .findFirst();
         }
     }

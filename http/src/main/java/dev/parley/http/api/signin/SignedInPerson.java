@@ -7,10 +7,15 @@ import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.UserName;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The person whom an ID token describes. */
-record SignedInPerson(String subject, String name, List<String> groups) {
+/**
+ * The person whom an ID token describes.
+ *
+ * @param groups absent if the token has no groups claim
+ */
+record SignedInPerson(String subject, String name, Optional<List<String>> groups) {
     private static final String EMAIL = "email";
     private static final Pattern SUBJECT = Pattern.compile("[ -~]{1,255}");
 
@@ -58,17 +63,14 @@ record SignedInPerson(String subject, String name, List<String> groups) {
         return names.getFirst();
     }
 
-    private static List<String> groups(Jwt idToken, String claim) {
+    private static Optional<List<String>> groups(Jwt idToken, String claim) {
         if (idToken.claims().get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(claim)) {
             throw SignInRefusal.TOO_MANY_GROUPS.because(
                     "The ID token has _claim_names in place of the claim " + claim
                             + ", because you are in too many groups. The issuer must send only the groups that are assigned to this application.");
         }
         List<String> groups = idToken.values(claim);
-        if (groups.isEmpty() && !(idToken.claims().get(claim) instanceof List)) {
-            throw SignInRefusal.GROUPS_MISSING.because("The ID token has no claim " + claim
-                    + ". Either you are in no group, or the issuer is not set up to put groups into ID tokens.");
-        }
-        return groups;
+        boolean missing = groups.isEmpty() && !(idToken.claims().get(claim) instanceof List);
+        return missing ? Optional.empty() : Optional.of(groups);
     }
 }

@@ -5,15 +5,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.http.api.access.AccessControl;
+import dev.parley.http.api.resource.Trail;
 import dev.parley.http.api.signin.SignInCluster.Begun;
 import dev.parley.http.api.signin.SignInCluster.Response;
+import dev.parley.http.message.ClientCertificate;
+import dev.parley.http.oidc.TestProvider;
 import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.TestServer;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -55,6 +61,77 @@ final class SignInTest {
         assertEquals(
                 403, cluster.second.put("/v1/kv/orders/a", "1", bearer(later)).status());
         assertEquals(403, cluster.second.put("/v1/kv/orders/a", "1", earlier).status());
+    }
+
+    @Test
+    void aSignInWithoutTheGroupsClaimRemovesTheRolesOfEarlierSessions() {
+        String earlier = bearer(cluster.signIn(ANN));
+        assertRefused("groups-missing", "groups", cluster.signIn(claims -> claims.remove("groups")));
+        assertEquals(403, cluster.second.put("/v1/kv/orders/a", "1", earlier).status());
+
+        Object position = cluster.logPosition();
+        assertRefused("groups-missing", "groups", cluster.signIn(claims -> claims.remove("groups")));
+        assertEquals(position, cluster.logPosition());
+
+        assertEquals(
+                201,
+                cluster.second
+                        .put("/v1/kv/orders/a", "1", bearer(cluster.signIn(ANN)))
+                        .status());
+    }
+
+    @Test
+    void aTokenFromASignInIsNotAWorkloadsCredential() {
+        cluster.asRoot(
+                "PUT",
+                "/v1/access/users/deploy",
+                SignInCluster.json(
+                        Map.of("roles", List.of("editor"), "issuer", "corp", "claims", Map.of("team", "orders"))));
+        assertEquals(200, statusWithJwt("azp", "pipeline"));
+        assertEquals(401, statusWithJwt("azp", "parley"));
+        assertEquals(401, statusWithJwt("nonce", "1"));
+
+        cluster.asRoot(
+                "PUT",
+                "/v1/access/issuers/corp",
+                SignInCluster.json(Map.of("url", cluster.provider.url(), "audience", "parley")));
+        assertEquals(200, statusWithJwt("azp", "parley"));
+    }
+
+    private int statusWithJwt(String claim, String value) {
+        Map<String, Object> claims = cluster.provider.claims("1", cluster.millis.get());
+        claims.putAll(Map.of("team", "orders", claim, value));
+        return cluster.first
+                .get("/v1/access", "Authorization: Bearer " + cluster.provider.sign(claims))
+                .status();
+    }
+
+    @Test
+    void aClientCertificateDoesNotReplaceASignIn() {
+        bearer(cluster.signIn(ANN));
+        try (AccessControl access = TestServer.access(cluster.node.replica())) {
+            assertEquals("admin@corp.example", userOfCertificate(access, "admin@corp.example"));
+            assertEquals("", userOfCertificate(access, "ann@corp.example"));
+        }
+    }
+
+    private static String userOfCertificate(AccessControl access, String commonName) {
+        var certificate = new ClientCertificate(commonName, Long.MAX_VALUE);
+        return access.identify(Optional.empty(), Optional.of(certificate), "127.0.0.1", Trail.NONE)
+                .user();
+    }
+
+    @Test
+    void aProviderWithoutS256RequiresAClientSecret() {
+        String discovery =
+                cluster.provider.discovery().replace("{", "{\"code_challenge_methods_supported\":[\"plain\"],");
+        cluster.provider.handle(TestProvider.DISCOVERY, exchange -> TestProvider.respond(exchange, 200, discovery));
+        HttpReply refused = cluster.begin("corp", "https://parley.example");
+        assertEquals(503, refused.status());
+        assertTrue(refused.body().contains("PKCE"), refused::body);
+
+        cluster.putIssuer("corp", Map.of("client_secret", "secret"));
+        assertEquals(200, cluster.begin("corp", "https://parley.example").status());
     }
 
     @Test

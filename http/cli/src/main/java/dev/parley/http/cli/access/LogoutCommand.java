@@ -51,8 +51,13 @@ public final class LogoutCommand extends AskingCommand {
             Endpoint.at(joined(nodes))
                     .ask(terminal, "DELETE", "/v1/access/tokens/" + AccessFile.idOf(token), new byte[0], token);
         } catch (CommandFailure failure) {
-            boolean alreadyInvalid = failure.status() == 401 || failure.status() == 404;
-            if (!alreadyInvalid) {
+            // A node that lags behind cannot tell a new token from a revoked one.
+            if (failure.status() == 401 && nodes.size() > 1) {
+                revoke(token, nodes.subList(1, nodes.size()));
+            } else if (failure.status() == 401) {
+                note("parley: the token was not accepted, so the session has probably ended already; if the node lags"
+                        + " behind, sign in and run parley token remove " + AccessFile.idOf(token));
+            } else if (failure.status() != 404) {
                 throw failure.withMessage(
                         failure.getMessage() + "; the token may still be valid, so run parley logout again");
             }
