@@ -38,10 +38,11 @@ public final class SignInCluster implements AutoCloseable {
     final AtomicLong millis = new AtomicLong(System.currentTimeMillis());
 
     final SingleNode node = SingleNode.start();
+    private final CountingReplica replica = new CountingReplica(node.replica(), new AtomicInteger());
     private final Map<String, Grant> grants = new ConcurrentHashMap<>();
 
-    public final TestServer first = TestServer.start(node.replica(), millis, TestServer::destinations);
-    public final TestServer second = TestServer.start(node.replica(), millis, TestServer::destinations);
+    public final TestServer first = TestServer.start(replica, millis, TestServer::destinations);
+    public final TestServer second = TestServer.start(replica, millis, TestServer::destinations);
     final TestProvider provider = new TestProvider();
     final AtomicInteger tokenRequests = new AtomicInteger();
     private final String root;
@@ -84,11 +85,8 @@ public final class SignInCluster implements AutoCloseable {
         }
     }
 
-    /** Changes with each entry of the log, even if the entry's command is refused. */
-    Object logPosition() {
-        try (var view = node.replica().view().orElseThrow()) {
-            return view.position();
-        }
+    int logRequests() {
+        return replica.logRequests().get();
     }
 
     public HttpReply asRoot(String method, String path, String body) {

@@ -69,9 +69,9 @@ final class SignInTest {
         assertRefused("groups-missing", "groups", cluster.signIn(claims -> claims.remove("groups")));
         assertEquals(403, cluster.second.put("/v1/kv/orders/a", "1", earlier).status());
 
-        Object position = cluster.logPosition();
+        int before = cluster.logRequests();
         assertRefused("groups-missing", "groups", cluster.signIn(claims -> claims.remove("groups")));
-        assertEquals(position, cluster.logPosition());
+        assertEquals(before, cluster.logRequests());
 
         assertEquals(
                 201,
@@ -146,7 +146,7 @@ final class SignInTest {
 
     @Test
     void unusableClaimsAreRefusedByNameAndNeverReachTheLog() {
-        Object position = cluster.logPosition();
+        int before = cluster.logRequests();
         assertRefused("invalid-id-token", "nonce", cluster.signIn(claims -> claims.put("nonce", "other")));
         for (String required : List.of("nonce", "sub", "iat", "exp", "aud", "iss")) {
             assertRefused("invalid-id-token", required, cluster.signIn(claims -> claims.remove(required)));
@@ -169,7 +169,11 @@ final class SignInTest {
         cluster.tokenEndpoint =
                 claims -> Response.of(cluster.provider.sign(claims).replaceFirst(".{8}$", "AAAAAAAA"));
         assertRefused("invalid-id-token", "signature", cluster.signIn(ANN));
-        assertEquals(position, cluster.logPosition());
+        assertEquals(before, cluster.logRequests());
+
+        cluster.tokenEndpoint = claims -> Response.of(cluster.provider.sign(claims));
+        bearer(cluster.signIn(ANN));
+        assertTrue(cluster.logRequests() > before);
     }
 
     @Test
@@ -209,7 +213,7 @@ final class SignInTest {
 
     @Test
     void madeUpCodesCauseALimitedNumberOfRequestsToTheIssuer() {
-        Object position = cluster.logPosition();
+        int before = cluster.logRequests();
         for (int sent = 0; sent < 30; sent++) {
             Begun begun = cluster.begin();
             HttpReply reply =
@@ -217,7 +221,7 @@ final class SignInTest {
             assertEquals(sent < 10 ? 403 : 429, reply.status(), reply::body);
         }
         assertEquals(10, cluster.tokenRequests.get());
-        assertEquals(position, cluster.logPosition());
+        assertEquals(before, cluster.logRequests());
     }
 
     @Test
