@@ -20,6 +20,8 @@ import java.util.List;
  */
 public record ProtectionPolicy(
         int approvals, List<String> approverRoles, List<String> exemptUsers, Duration firstStageMin) {
+    public static final int THRESHOLD_PERCENT_MAX = 50;
+
     public ProtectionPolicy {
         Bounds.within("approvals", approvals, 0, Limits.APPROVALS_REQUIRED_MAX);
         approverRoles = Bounds.list("roles", approverRoles, Limits.LABELS_MAX);
@@ -39,8 +41,13 @@ public record ProtectionPolicy(
         Audience audience = first.audience();
         return (audience.percent() < Audience.EVERYBODY || !audience.labels().isEmpty())
                 && first.length().compareTo(firstStageMin) >= 0
-                && plan.rejected().amount() > 0
-                && plan.silent().amount() > 0;
+                && isActive(plan.rejected())
+                && isActive(plan.silent());
+    }
+
+    /** A stage may have a single client, and would then never reach a count above 1. */
+    private static boolean isActive(RolloutPlan.Threshold threshold) {
+        return threshold.amount() > 0 && threshold.amount() <= (threshold.ofHundred() ? THRESHOLD_PERCENT_MAX : 1);
     }
 
     public boolean acceptsApprover(List<String> roles) {

@@ -75,6 +75,12 @@ public final class ProtectionCheck {
                         .or(() -> planRefusal(Optional.of(rollout.plan())));
     }
 
+    /** Whether the first stage of a roll-out of these paths may end only with healthy clients. */
+    public boolean requiresCanaries(Rollout rollout) {
+        return rollout.clearance().flatMap(Clearance::emergency).isEmpty()
+                && planRefusal(Optional.empty()).isPresent();
+    }
+
     private static int approvals(Optional<Clearance> clearance) {
         return clearance.map(present -> present.approvers().size()).orElse(0);
     }

@@ -1,6 +1,7 @@
 package dev.parley.store.state;
 
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.PathTrail;
@@ -35,7 +36,7 @@ final class StageReview {
         /** The instances are healthy, but have not run the value for long enough. */
         EXTEND,
         PAUSE,
-        /** Pauses for a lack of instances, which an operator accepts by continuing. */
+        /** Pauses for a lack of instances, which an operator accepts by continuing unless a protection requires them. */
         PAUSE_ONCE,
         STOP
     }
@@ -178,6 +179,12 @@ final class StageReview {
                     vanishedNames() + " stopped reporting in stage " + stage
                             + "; find out why, then continue or abort");
         }
+        if (stage == 1 && lacksRequiredCanaries()) {
+            return object(
+                    Action.PAUSE_ONCE,
+                    "stage 1 has too few healthy clients for a protected change; check its labels" + labelsToCheck()
+                            + ", then start an instance and continue, or abort");
+        }
         if (SystemKeys.number(run.map(), SystemKeys.rolloutUnread(rollout.id()), 0) >= stage) {
             return Optional.empty();
         }
@@ -194,6 +201,14 @@ final class StageReview {
                         Action.PAUSE_ONCE,
                         "no instance is left in stage " + stage + "; start one, then continue or abort")
                 : Optional.empty();
+    }
+
+    /** Any writer can continue a roll-out, so continuing must not waive the trial that a protection requires. */
+    private boolean lacksRequiredCanaries() {
+        long required = Math.max(1, Rollouts.tally(run.map(), rollout.id()).vanished());
+        return thisStage.healthy < required
+                && ProtectionCheck.ofPaths(run.map(), run.revision(), rollout.paths())
+                        .requiresCanaries(rollout);
     }
 
     private boolean isDeserted() {

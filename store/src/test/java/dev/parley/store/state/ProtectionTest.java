@@ -36,6 +36,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.rollout.Audience;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.rollout.TrialStatus;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterEvents;
@@ -387,6 +388,60 @@ final class ProtectionTest {
         }
         long rollout = proposalOf(as("deploy", rollout(CANARY)));
         assertInstanceOf(Outcome.NeedsRollout.class, as("admin", steer(rollout, Wish.FINISH)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, true", "2, false, false", "0, true, false", "50, true, true", "51, true, false"})
+    void aStagedProtectionAcceptsOnlyThresholdsThatAnyStageCanReach(int amount, boolean isPercent, boolean isAccepted) {
+        protect(PROD, 1, "leads", 1);
+        var threshold = new RolloutPlan.Threshold(amount, isPercent);
+        for (RolloutPlan plan : List.of(
+                new RolloutPlan(CANARY.stages(), threshold, CANARY.silent()),
+                new RolloutPlan(CANARY.stages(), CANARY.rejected(), threshold))) {
+            assertEquals(
+                    isAccepted ? Outcome.ReviewStored.class : Outcome.NeedsRollout.class,
+                    as("dora", opening(Optional.of(plan), put(POOL, "2"))).getClass());
+        }
+    }
+
+    private Rollout.State continueAndTick(long rollout) {
+        admin(steer(rollout, Wish.CONTINUE));
+        tick();
+        return stateOf(rollout);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"canary", "emergency", "relaxed"})
+    void continuingDoesNotSkipARequiredStageThatNobodyRead(String remedy) {
+        protect(PROD, 1, "leads", 1);
+        long rollout = proposalOf(as("deploy", rollout(CANARY)));
+        tick();
+        assertEquals(Rollout.State.PAUSED, continueAndTick(rollout));
+        assertEquals(1, poolVersion());
+
+        switch (remedy) {
+            case "canary" -> report(rollout, true);
+            case "emergency" -> admin(new EmergencyOverride("new service", steer(rollout, Wish.CONTINUE)));
+            default -> protect(1);
+        }
+        assertEquals(Rollout.State.FINISHED, continueAndTick(rollout));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, FINISHED", "2, PAUSED"})
+    void continuingDoesNotSkipARequiredStageThatLostMostOfItsCanaries(int vanished, Rollout.State expected) {
+        protect(PROD, 1, "leads", 1);
+        long rollout = proposalOf(as("deploy", rollout(CANARY)));
+        long since = script.revision();
+        report(rollout, true);
+        for (int i = 0; i < vanished; i++) {
+            admin(new RolloutCommand.ReportTrial(rollout, since, "web-" + i, "s", TrialStatus.HEALTHY, "", 0));
+        }
+        for (int i = 0; i < 15; i++) {
+            tick();
+        }
+        assertEquals(Rollout.State.PAUSED, stateOf(rollout));
+        assertEquals(expected, continueAndTick(rollout));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectedScope;
+import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.Key;
 import java.time.Duration;
@@ -93,7 +94,8 @@ final class ProtectionAnswers {
         }
         return "The change needs a roll-out whose first stage reaches only some clients and lasts at least "
                 + Durations.format(firstStageMin)
-                + ", and whose thresholds for rejected and silent clients are both above 0.";
+                + ", and whose thresholds for rejected and silent clients are each 1, or a percentage from 1% to "
+                + ProtectionPolicy.THRESHOLD_PERCENT_MAX + "%.";
     }
 
     private static String approverRule(List<String> roles) {
