@@ -34,7 +34,7 @@ final class EventSentences {
             rollout_paused         Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] was paused at stage {stage}[: {reason}]
             rollout_continued      Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] continued at stage {stage}
             rollout_finished       Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] finished
-            rollout_stopped        Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] was stopped at stage {stage}[: {reason}]
+            rollout_stopped        Roll-out {rollout} of {paths}[ by {author}][ (“{comment}”)] was stopped at stage {stage}[: {cause}]
             config_changed         Revision {revision}[ by {author}] changed {paths}[ (“{comment}”)]
             review_opened          Review {review} of {paths}[ by {author}][ (“{comment}”)] is waiting for approval
             review_approved        {user} approved review {review} of {paths}[ by {author}][ (“{comment}”)]
@@ -67,6 +67,10 @@ final class EventSentences {
 
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{(?<required>\\w+)}|\\[(?<before>[^{]*)\\{(?<optional>\\w+)}(?<after>[^]]*)]");
+
+    /** A client's reason for a rejection can quote a secret, and the members of a chat may have no permissions in Parley. */
+    private static final Pattern CLIENT_REASON = Pattern.compile("(?<= rejected it): .*", Pattern.DOTALL);
+
     private static final int VALUE_CHARS_MAX = 500;
     private static final int PATHS_MAX = 5;
 
@@ -121,6 +125,7 @@ final class EventSentences {
                         ? "prefix “" + event.field("prefix") + "”"
                         : "profile " + event.field("profile");
             case "departure" -> DEPARTURES.getOrDefault(event.field("reason"), event.field("reason"));
+            case "cause" -> CLIENT_REASON.matcher(event.field("reason")).replaceFirst("");
             case "hold" -> HOLDS.getOrDefault(event.field("by"), "");
             case "release" -> RELEASES.getOrDefault(event.field("by"), "");
             default -> field;

@@ -54,6 +54,20 @@ final class EventSentencesTest {
     }
 
     @Test
+    void aStoppedRolloutNamesTheRejectingClientButNotItsReason() {
+        List<ClusterEvents.Field> data = List.of(
+                new ClusterEvents.Field("rollout", "6"),
+                new ClusterEvents.Field("paths", "db/password"),
+                new ClusterEvents.Field("stage", "1/2"),
+                new ClusterEvents.Field(
+                        "reason", "web-1 rejected it: sent hunter2, the database rejected it: \nhunter2"));
+        assertEquals(
+                "Roll-out 6 of db/password was stopped at stage 1 of 2: web-1 rejected it.",
+                EventSentences.of(
+                        Event.of(new ClusterEvents.ClusterEvent(1, 1, "rollout_stopped", "", 0, 1, 7, "", data))));
+    }
+
+    @Test
     void usersTextBecomesNeitherAMentionNorALink() {
         List<String> active =
                 List.of("<", ">", "@", "](", "://", "mailto:", "example.org", "www.", "#ops", "~ops", "&lt;", "\n");
