@@ -147,8 +147,8 @@ final class ConfigCommands {
         @Override
         public void run() {
             requireCount(spec, "--limit", limit);
-            NodeAnswer answer =
-                    ReadableListing.get(endpoint, terminal, "/v1/config-history?limit=" + limit, prefix, "/items");
+            NodeAnswer answer = ReadableListing.get(
+                    endpoint, terminal, form, "/v1/config-history?limit=" + limit, prefix, "/items");
             JsonNode items = answer.json().path("items");
             List<String> columns = new ArrayList<>(List.of("revision", "at", "type", "path", "author"));
             // Most histories have no reviews or emergencies, and their tables need no columns for them.

@@ -27,7 +27,7 @@ final class ConfigListCommand extends AskingCommand {
 
     @Override
     public void run() {
-        NodeAnswer answer = ReadableListing.get(endpoint, terminal, "/v1/config?as=flat", prefix, "");
+        NodeAnswer answer = ReadableListing.get(endpoint, terminal, form, "/v1/config?as=flat", prefix, "");
         if (form.isJson()) {
             terminal.out().println(answer.text());
             return;

@@ -94,6 +94,10 @@ final class TeamCommandsTest {
             assertFalse(output.contains("prod"), output);
         }
         assertContains("read config orders/prod/*", run(false, "developer", "config", "list", "orders/prod/"));
+        for (String command : List.of("config list --json", "config history --json", "config diff 1 --json")) {
+            assertContains("\"status\":403", run(false, "developer", command.split(" ")));
+        }
+        assertContains("orders/staging/pool", as("developer", "config", "list", "orders/staging/", "--json"));
     }
 
     @Test

@@ -69,7 +69,7 @@ public final class ConfigDiffCommand extends AskingCommand {
         boolean hasTo = spec.commandLine().getParseResult().hasMatchedPositional(1);
         if (application.isEmpty() && isRevision(from) && (!hasTo || isRevision(to))) {
             String target = "/v1/config-diff?from=" + Long.parseLong(from) + (hasTo ? "&to=" + Long.parseLong(to) : "");
-            return ReadableListing.get(endpoint, terminal, target, prefix, "/changes")
+            return ReadableListing.get(endpoint, terminal, form, target, prefix, "/changes")
                     .json()
                     .path("changes");
         }

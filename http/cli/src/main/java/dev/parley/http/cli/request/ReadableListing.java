@@ -4,8 +4,9 @@ import dev.parley.http.cli.client.Endpoint;
 import dev.parley.http.cli.client.NodeAnswer;
 import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.output.OutputForm;
 
-/** Requests the part of a configuration listing that the user may read. */
+/** Requests the part of a configuration listing that the user may read. JSON output is either complete or refused. */
 public final class ReadableListing {
     private ReadableListing() {}
 
@@ -13,8 +14,13 @@ public final class ReadableListing {
      * @param target encoded, with a query that lacks the prefix
      * @param items the JSON pointer to the items in the response
      */
-    public static NodeAnswer get(Endpoint endpoint, Terminal terminal, String target, String prefix, String items) {
+    public static NodeAnswer get(
+            Endpoint endpoint, Terminal terminal, OutputForm form, String target, String prefix, String items) {
         String unfiltered = target + "&prefix=" + Endpoint.encode(prefix);
+        if (form.isJson()) {
+            // A program would mistake a part of the configuration for the whole.
+            return endpoint.get(terminal, unfiltered);
+        }
         NodeAnswer answer;
         try {
             answer = endpoint.get(terminal, unfiltered + "&readable=true");
