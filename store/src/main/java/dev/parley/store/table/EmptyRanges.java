@@ -40,6 +40,13 @@ final class EmptyRanges {
     private int largestRangeBytes = 1;
     private byte[] evicted = {};
 
+    private final long openedAtRevision;
+
+    /** @param openedAtRevision the newest revision of the tables, whose writes are never reported to {@link #written} */
+    EmptyRanges(long openedAtRevision) {
+        this.openedAtRevision = openedAtRevision;
+    }
+
     /** The owner thread wrote a value, which is not published yet. @param version its encoded key */
     synchronized void written(byte[] version) {
         int place = (int) (writtenCount++ & WRITTEN_KEPT - 1);
@@ -106,6 +113,9 @@ final class EmptyRanges {
 
     /** Whether a key of the range was written after the revision, or may have been. */
     private boolean wasWritten(byte[] start, byte[] end, long revision) {
+        if (revision < openedAtRevision) {
+            return true;
+        }
         for (long number = writtenCount - 1; number >= 0; number--) {
             if (number < writtenCount - WRITTEN_KEPT) {
                 return true;

@@ -58,7 +58,12 @@ final class LayeredState implements StateMap, ReadThrough {
     private static Published of(UUID store, Position position, List<Table> tables) {
         Layers layers = new Layers(new MemTable(), Optional.empty(), tables);
         return new Published(
-                store, position, position.revision(), layers, layers.active().snapshot(), new EmptyRanges());
+                store,
+                position,
+                position.revision(),
+                layers,
+                layers.active().snapshot(),
+                new EmptyRanges(position.revision()));
     }
 
     private static LayeredMap newest(Published state) {

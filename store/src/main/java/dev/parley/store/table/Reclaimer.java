@@ -71,7 +71,8 @@ final class Reclaimer {
 
     /** The compaction revision that would still be known after a crash. @param all newest first */
     static long durableCompaction(List<Table> all) {
-        return ClusterState.compactionRevision(new LayeredMap(List.copyOf(all), Long.MAX_VALUE, new EmptyRanges()));
+        return ClusterState.compactionRevision(
+                new LayeredMap(List.copyOf(all), Long.MAX_VALUE, new EmptyRanges(Long.MAX_VALUE)));
     }
 
     /** Those of all tables, newest first, that it does not work on; they are the newest. */

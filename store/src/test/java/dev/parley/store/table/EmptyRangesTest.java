@@ -94,7 +94,7 @@ final class EmptyRangesTest {
 
     private final MemTable table = new MemTable();
     private final Counted counted = new Counted(table);
-    private final EmptyRanges empty = new EmptyRanges();
+    private final EmptyRanges empty = new EmptyRanges(0);
 
     private long firstCosts(boolean reverse, long revision, int expected) {
         counted.steps = 0;
@@ -142,7 +142,7 @@ final class EmptyRangesTest {
         byte[] bound = EncodedKeys.versionBound(Keyspace.KV, key(5).bytes());
         for (boolean reverse : new boolean[] {false, true}) {
             byte[] outer = EncodedKeys.versionBound(Keyspace.KV, Bytes.utf8(reverse ? "l" : "k"));
-            EmptyRanges known = new EmptyRanges();
+            EmptyRanges known = new EmptyRanges(0);
             known.found(reverse ? bound : outer, reverse ? outer : bound, 10);
             counted.begins.clear();
             var map = new LayeredMap(List.of(counted), 10, known);
@@ -243,7 +243,7 @@ final class EmptyRangesTest {
 
     @Test
     void rangesWithLongBoundsAreLimitedBySize() {
-        EmptyRanges ranges = new EmptyRanges();
+        EmptyRanges ranges = new EmptyRanges(0);
         List<byte[]> starts = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
             starts.add(longBound(2 * i));

@@ -77,7 +77,7 @@ final class MergeRunTest {
     }
 
     private LayeredMap map() {
-        return new LayeredMap(List.copyOf(newestFirst), Long.MAX_VALUE, new EmptyRanges());
+        return new LayeredMap(List.copyOf(newestFirst), Long.MAX_VALUE, new EmptyRanges(Long.MAX_VALUE));
     }
 
     private long entries() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Version;
 import dev.parley.store.log.LogIndex;
@@ -72,6 +73,24 @@ final class TableStoreTest {
         try (TableStore reopened = open(EAGER);
                 StateView view = reopened.view()) {
             assertEquals(entry, view.configUnchangedSince());
+        }
+    }
+
+    @Test
+    void aScanAtAnOldRevisionAfterARestartHidesNoKeysFromLaterScans() {
+        int keys = 200;
+        try (TableStore store = open(EAGER)) {
+            for (int entry = 1; entry <= keys; entry++) {
+                // Later keys sort first, because a scan looks for a known empty range where it begins.
+                put(store, entry, "k" + (1_000 - entry), Bytes.utf8("x"));
+            }
+            flush(store);
+        }
+        try (TableStore reopened = open(EAGER);
+                StateView view = reopened.view()) {
+            assertEquals(1, view.count(Keyspace.KV, KeyRange.ALL, 1));
+            assertEquals(keys, view.count(Keyspace.KV, KeyRange.ALL, keys));
+            assertEquals(keys, reopened.map().count(Keyspace.KV, KeyRange.ALL, keys));
         }
     }
 
