@@ -174,7 +174,7 @@ final class ConfigCommands {
         }
 
         private static String authorization(JsonNode item) {
-            // The line of a roll-out has no author otherwise.
+            // The history shows the author of a roll-out only here, beside its approvers or its emergency.
             String author = item.path("type").asText().equals("rollout") ? words("  by ", item.path("author")) : "";
             return ReviewText.authorization(item)
                     .map(text -> author + "  (" + text + ")")
