@@ -12,7 +12,7 @@ import dev.parley.coordination.tls.TestCertificate.Usage;
 import dev.parley.coordination.tls.TlsFile;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.coordination.tls.TlsSamples;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.server.TestServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

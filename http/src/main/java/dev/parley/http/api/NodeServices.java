@@ -8,7 +8,7 @@ import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.api.process.ProcessService;
-import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.settings.Environment;
 import dev.parley.store.replica.Replica;
 import java.util.function.Supplier;
 

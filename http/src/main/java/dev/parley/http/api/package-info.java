@@ -1,6 +1,6 @@
 /**
- * The HTTP API: which resource answers a path. Each package below this one holds the resources of one subject. They use
- * {@link dev.parley.http.api.resource}, which uses {@link dev.parley.http.api.answer}. Requests and answers are defined in
+ * The HTTP API: which resource answers a path. Most packages below this one hold the resources of one subject. The resources share the
+ * packages {@code route}, {@code caller}, {@code read}, {@code poll}, {@code answer} and {@code settings}. Requests and answers are defined in
  * {@link dev.parley.http.message}.
  */
 @NullMarked

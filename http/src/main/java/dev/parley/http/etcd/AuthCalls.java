@@ -1,7 +1,7 @@
 package dev.parley.http.etcd;
 
 import dev.parley.http.api.access.AccessControl;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.AuthStatusResponse;
 import dev.parley.http.etcd.message.AuthUserAddRequest;

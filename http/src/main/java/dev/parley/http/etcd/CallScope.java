@@ -1,6 +1,6 @@
 package dev.parley.http.etcd;
 
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.WaitTime;
 import java.time.Duration;

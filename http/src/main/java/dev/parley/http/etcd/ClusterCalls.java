@@ -1,6 +1,6 @@
 package dev.parley.http.etcd;
 
-import dev.parley.http.api.resource.EtcdCompatibility;
+import dev.parley.http.api.settings.EtcdCompatibility;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.AlarmMember;
 import dev.parley.http.etcd.message.AlarmRequest;

@@ -2,8 +2,8 @@ package dev.parley.http.etcd;
 
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.cluster.NodeFacts;
-import dev.parley.http.api.resource.Environment;
-import dev.parley.http.api.resource.EtcdCompatibility;
+import dev.parley.http.api.settings.Environment;
+import dev.parley.http.api.settings.EtcdCompatibility;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.store.replica.Replica;

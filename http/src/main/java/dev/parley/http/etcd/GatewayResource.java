@@ -2,10 +2,10 @@ package dev.parley.http.etcd;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Protocol;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Protocol;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.HeapShare;

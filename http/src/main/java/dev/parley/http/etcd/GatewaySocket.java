@@ -1,7 +1,7 @@
 package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonWriter;

@@ -1,7 +1,7 @@
 package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.EtcdCompatibility;
+import dev.parley.http.api.settings.EtcdCompatibility;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import java.io.IOException;

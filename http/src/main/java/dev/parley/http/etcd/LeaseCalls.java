@@ -1,6 +1,6 @@
 package dev.parley.http.etcd;
 
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.HeaderResponse;

@@ -1,7 +1,7 @@
 package dev.parley.http.etcd;
 
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.UserLimit;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchResponse;
 import dev.parley.http.message.HeapShare;

@@ -1,6 +1,6 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.BodyFailure;
 import dev.parley.http.message.ClientCertificate;
 import dev.parley.http.message.HeapShare;

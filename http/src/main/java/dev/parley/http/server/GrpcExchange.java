@@ -1,7 +1,7 @@
 package dev.parley.http.server;
 
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.etcd.CallScope;
 import dev.parley.http.etcd.EtcdExchange;
 import dev.parley.http.etcd.EtcdFailure;

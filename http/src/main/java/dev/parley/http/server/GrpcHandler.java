@@ -2,10 +2,10 @@ package dev.parley.http.server;
 
 import com.google.protobuf.Message;
 import dev.parley.http.api.access.AccessControl;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.api.cluster.Meters;
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.Trail;
-import dev.parley.http.api.resource.UserLimit;
+import dev.parley.http.audit.Trail;
 import dev.parley.http.etcd.EtcdApi;
 import dev.parley.http.etcd.EtcdCall;
 import dev.parley.http.etcd.EtcdCall.Serving;

@@ -1,9 +1,9 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.Route.Handling;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.Route.Handling;
+import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Request;
 import dev.parley.http.server.RequestDispatcher.Exchange;

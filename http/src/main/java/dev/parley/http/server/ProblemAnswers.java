@@ -1,6 +1,6 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.resource.EventWriter;
+import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.message.AcceptedTypes;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;

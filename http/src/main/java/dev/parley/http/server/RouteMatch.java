@@ -1,6 +1,6 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.route.Route;
 import java.util.List;
 
 /**

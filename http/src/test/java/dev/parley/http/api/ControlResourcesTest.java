@@ -11,7 +11,7 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.NodeReports.Report;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.api.maintenance.Checkpoints;
-import dev.parley.http.api.resource.EventWriter;
+import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;

@@ -1,6 +1,6 @@
 package dev.parley.http.api;
 
-import dev.parley.http.api.resource.ApiRequest;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;

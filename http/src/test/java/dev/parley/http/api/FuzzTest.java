@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Route;
 import dev.parley.http.message.Answer;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;

@@ -3,7 +3,7 @@ package dev.parley.http.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.route.Route;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;

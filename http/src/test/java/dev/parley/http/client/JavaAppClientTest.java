@@ -12,7 +12,7 @@ import dev.parley.client.ClientSettings;
 import dev.parley.client.ConfigBinding;
 import dev.parley.client.ParleyClient;
 import dev.parley.coordination.secret.SealingKeys;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.etcd.message.CompactionRequest;
 import dev.parley.http.etcd.message.LeaderRequest;
 import dev.parley.http.etcd.message.LeaderResponse;

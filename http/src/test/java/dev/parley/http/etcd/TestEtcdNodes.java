@@ -1,8 +1,8 @@
 package dev.parley.http.etcd;
 
 import dev.parley.http.api.cluster.TestFacts;
-import dev.parley.http.api.resource.Environment;
-import dev.parley.http.api.resource.EtcdCompatibility;
+import dev.parley.http.api.settings.Environment;
+import dev.parley.http.api.settings.EtcdCompatibility;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.TestServer;

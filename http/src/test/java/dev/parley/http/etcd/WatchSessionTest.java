@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.EtcdCompatibility;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.settings.EtcdCompatibility;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchRequest;

@@ -9,7 +9,7 @@ import com.google.protobuf.Message;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.cluster.Meters;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.etcd.message.Compare;
 import dev.parley.http.etcd.message.DeleteRangeRequest;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import dev.parley.http.api.resource.EtcdCompatibility;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.EtcdCompatibility;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.etcd.message.Empty;
 import dev.parley.http.etcd.message.HealthCheckRequest;
 import dev.parley.http.etcd.message.HealthCheckResponse;

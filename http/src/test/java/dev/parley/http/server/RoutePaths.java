@@ -1,8 +1,8 @@
 package dev.parley.http.server;
 
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.Route.Handling;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.Route.Handling;
 import io.javalin.http.Context;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;

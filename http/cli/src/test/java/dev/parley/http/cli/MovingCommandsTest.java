@@ -12,7 +12,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TestCertificate;
 import dev.parley.coordination.tls.TestCertificate.Usage;
 import dev.parley.coordination.tls.TlsMode;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.console.StandardOutput;
 import dev.parley.http.cli.console.StreamKind;

@@ -12,7 +12,7 @@ import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.TestPorts;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.cli.Main;
 import dev.parley.http.etcd.message.PutRequest;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.coordination.tls.TestCertificate;
 import dev.parley.coordination.tls.TestCertificate.Usage;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.etcd.message.PutRequest;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;

@@ -10,7 +10,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TlsMode;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.bench.Bench;
 import dev.parley.http.cli.bench.BenchAccess;

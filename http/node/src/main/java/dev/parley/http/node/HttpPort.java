@@ -2,7 +2,7 @@ package dev.parley.http.node;
 
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.access.EnforcementMark;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.TlsSettings;

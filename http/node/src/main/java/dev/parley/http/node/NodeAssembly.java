@@ -16,7 +16,7 @@ import dev.parley.coordination.zookeeper.voters.EnsembleView;
 import dev.parley.coordination.zookeeper.voters.ServerRecord;
 import dev.parley.http.api.NodeServices;
 import dev.parley.http.api.access.EnforcementMark;
-import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.settings.Environment;
 import dev.parley.http.audit.AuditRoots;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.message.RequestIds;

@@ -27,7 +27,7 @@ import dev.parley.http.api.cluster.SnapshotOffers;
 import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.maintenance.Checkpoints;
-import dev.parley.http.api.resource.HttpConfig;
+import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.server.ParleyHttp;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Bytes;
@@ -111,7 +111,7 @@ class PeerLinksTest {
                             dev.parley.http.api.process.ProcessService.NONE,
                             HealthQueries.UNCONFIGURED,
                             TestServer::destinations,
-                            new dev.parley.http.api.resource.Environment(
+                            new dev.parley.http.api.settings.Environment(
                                     System::nanoTime,
                                     System::currentTimeMillis,
                                     () -> "r",

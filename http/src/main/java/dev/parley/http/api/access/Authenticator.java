@@ -1,7 +1,7 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.api.cluster.InternalAnswers;
-import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.settings.Environment;
 import dev.parley.http.message.ClientCertificate;
 import dev.parley.http.oidc.InvalidJwt;
 import dev.parley.http.oidc.Jwt;

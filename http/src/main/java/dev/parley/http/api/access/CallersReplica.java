@@ -1,7 +1,7 @@
 package dev.parley.http.api.access;
 
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.Trail;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.audit.Trail;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;

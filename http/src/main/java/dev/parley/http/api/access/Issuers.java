@@ -2,7 +2,7 @@ package dev.parley.http.api.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.settings.Environment;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;

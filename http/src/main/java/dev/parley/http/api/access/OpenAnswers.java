@@ -1,6 +1,6 @@
 package dev.parley.http.api.access;
 
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.WebSocketClosing;
 import dev.parley.http.message.WebSocketHandler;

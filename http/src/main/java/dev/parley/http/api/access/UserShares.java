@@ -1,6 +1,6 @@
 package dev.parley.http.api.access;
 
-import dev.parley.http.api.resource.UserLimit;
+import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import java.util.Map;

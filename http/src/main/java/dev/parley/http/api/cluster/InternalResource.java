@@ -1,9 +1,9 @@
 package dev.parley.http.api.cluster;
 
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Resource;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Problem;

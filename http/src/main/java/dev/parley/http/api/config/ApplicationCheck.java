@@ -3,7 +3,7 @@ package dev.parley.http.api.config;
 import com.google.common.collect.Sets;
 import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.coordination.config.ConfigChecker.Fault;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.appconfig.ApplicationSchema;
 import dev.parley.http.appconfig.ApplicationSchema.Violation;
 import dev.parley.http.appconfig.LayerNames;

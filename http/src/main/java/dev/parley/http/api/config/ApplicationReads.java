@@ -2,12 +2,12 @@ package dev.parley.http.api.config;
 
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.DigestReads.Content;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.ConfigClients;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;

@@ -1,12 +1,12 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.ReadLevel;
-import dev.parley.http.api.resource.Resource;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;

@@ -1,10 +1,10 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.ConfigClients;
-import dev.parley.http.api.resource.ReadLevel;
-import dev.parley.http.api.resource.Resource;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.ProgramForm;

@@ -1,6 +1,6 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;

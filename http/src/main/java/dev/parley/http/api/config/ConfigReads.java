@@ -1,9 +1,9 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.answer.Compaction;
-import dev.parley.http.api.resource.ClientReplica;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.read.ClientReplica;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.message.Answer;
 import dev.parley.store.config.ArchivedConfig;
 import dev.parley.store.replica.Replica;

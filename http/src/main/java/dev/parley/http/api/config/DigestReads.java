@@ -2,11 +2,11 @@ package dev.parley.http.api.config;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.ConfigClients;
-import dev.parley.http.api.resource.LongPoll;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.ReadLevel;
+import dev.parley.http.api.poll.LongPoll;
+import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.Answer;

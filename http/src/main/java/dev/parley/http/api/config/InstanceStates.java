@@ -1,8 +1,8 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.config.InstanceRegistry.Sighting;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.access.AccessKind;

@@ -1,6 +1,6 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.message.Problem;

@@ -4,7 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;

@@ -1,8 +1,8 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.store.access.AccessKind;

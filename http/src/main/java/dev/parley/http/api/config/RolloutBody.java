@@ -1,6 +1,6 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.resource.ConfigClients;
+import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Problem;

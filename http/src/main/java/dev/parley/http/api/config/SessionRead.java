@@ -1,9 +1,9 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.RolloutReaders;
-import dev.parley.http.api.resource.ClientReplica;
-import dev.parley.http.api.resource.ConfigClients;
-import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.read.ClientReplica;
+import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;

@@ -4,7 +4,7 @@ import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.chat.ChatPosition;
 import dev.parley.coordination.gossip.group.GroupEvent;
 import dev.parley.coordination.gossip.group.GroupMember;
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.WebSocketClosing;

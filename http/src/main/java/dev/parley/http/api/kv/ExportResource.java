@@ -1,11 +1,11 @@
 package dev.parley.http.api.kv;
 
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.ReadLevel;
-import dev.parley.http.api.resource.Resource;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;

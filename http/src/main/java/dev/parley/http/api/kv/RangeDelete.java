@@ -1,8 +1,8 @@
 package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;

@@ -1,8 +1,8 @@
 package dev.parley.http.api.kv;
 
-import dev.parley.http.api.resource.LeaseIds;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.KeyRanges;
+import dev.parley.http.message.LeaseIds;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;

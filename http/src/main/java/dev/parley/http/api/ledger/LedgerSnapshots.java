@@ -1,10 +1,10 @@
 package dev.parley.http.api.ledger;
 
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.ReadLevel;
-import dev.parley.http.api.resource.WriteHeaders;
+import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;

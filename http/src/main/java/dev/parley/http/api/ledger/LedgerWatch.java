@@ -1,9 +1,9 @@
 package dev.parley.http.api.ledger;
 
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.ReadLevel;
-import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.poll.WatchedRange;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.watch.LedgerFeed;
 import dev.parley.http.api.watch.WatchFeed;
 import dev.parley.http.api.watch.WatchService;

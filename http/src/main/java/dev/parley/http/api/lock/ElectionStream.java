@@ -1,7 +1,7 @@
 package dev.parley.http.api.lock;
 
 import dev.parley.http.api.answer.LockAnswers;
-import dev.parley.http.api.resource.EventWriter;
+import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.message.Answer;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;

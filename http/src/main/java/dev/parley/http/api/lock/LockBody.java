@@ -1,7 +1,7 @@
 package dev.parley.http.api.lock;
 
-import dev.parley.http.api.resource.LeaseIds;
 import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.LeaseIds;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.Command.LeaseChoice;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.route.Route;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.ProblemType;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.parley.http.api.openapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.route.Route;
 import java.util.ArrayList;
 import java.util.List;
 

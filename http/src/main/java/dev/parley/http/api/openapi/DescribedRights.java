@@ -1,8 +1,8 @@
 package dev.parley.http.api.openapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights.Openness;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights.Openness;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;

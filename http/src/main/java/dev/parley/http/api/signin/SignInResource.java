@@ -2,11 +2,11 @@ package dev.parley.http.api.signin;
 
 import dev.parley.http.api.access.Issuers;
 import dev.parley.http.api.cluster.Signer;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Environment;
-import dev.parley.http.api.resource.Resource;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.api.settings.Environment;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;

@@ -2,10 +2,10 @@ package dev.parley.http.api.spring;
 
 import dev.parley.http.api.config.ApplicationLayers;
 import dev.parley.http.api.config.ApplicationReads;
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Protocol;
-import dev.parley.http.api.resource.Route;
-import dev.parley.http.api.resource.RouteRights;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Protocol;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;

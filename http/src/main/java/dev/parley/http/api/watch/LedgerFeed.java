@@ -1,7 +1,7 @@
 package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.LedgerJson;
-import dev.parley.http.api.resource.OpenRead;
+import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;

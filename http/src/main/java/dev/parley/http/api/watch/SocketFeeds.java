@@ -1,9 +1,9 @@
 package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.ReadLevel;
-import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.poll.WatchedRange;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;

@@ -1,7 +1,7 @@
 package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
-import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Request;

@@ -1,9 +1,9 @@
 package dev.parley.http.api.watch;
 
-import dev.parley.http.api.resource.ApiRequest;
-import dev.parley.http.api.resource.Environment;
-import dev.parley.http.api.resource.OpenRead;
-import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.poll.WatchedRange;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.settings.Environment;
 import dev.parley.http.message.AcceptedTypes;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;

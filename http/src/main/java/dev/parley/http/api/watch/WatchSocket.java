@@ -1,7 +1,7 @@
 package dev.parley.http.api.watch;
 
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.Environment;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.settings.Environment;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;

@@ -1,8 +1,8 @@
 package dev.parley.http.api.watch;
 
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.EventWriter;
-import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.poll.EventWriter;
+import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.KeyRange;

@@ -1,8 +1,8 @@
 package dev.parley.http.api.watch;
 
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.UserLimit;
-import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.caller.UserLimit;
+import dev.parley.http.api.poll.WatchedRange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.parley.http.api.resource.Caller;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.Answer;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,7 +3,7 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.parley.http.api.resource.UserLimit;
+import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import java.util.ArrayList;

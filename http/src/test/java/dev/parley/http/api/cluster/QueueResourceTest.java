@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.api.maintenance.Checkpoints;
-import dev.parley.http.api.resource.EventWriter;
+import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.replica.SingleNode;

@@ -10,7 +10,7 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.NonValidationKeyword;
 import com.networknt.schema.PathType;
 import com.networknt.schema.SchemaValidatorsConfig;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.route.Route;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.RoutePaths;
 import dev.parley.http.server.TestServer;

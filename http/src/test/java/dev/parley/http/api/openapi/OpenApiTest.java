@@ -14,7 +14,7 @@ import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.ProcessHost;
 import dev.parley.coordination.process.kind.InstalledKinds;
 import dev.parley.http.api.process.ProcessService;
-import dev.parley.http.api.resource.Route;
+import dev.parley.http.api.route.Route;
 import dev.parley.http.message.Answer;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;

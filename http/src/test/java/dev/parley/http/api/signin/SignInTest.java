@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.api.access.AccessControl;
-import dev.parley.http.api.resource.Trail;
 import dev.parley.http.api.signin.SignInCluster.Begun;
 import dev.parley.http.api.signin.SignInCluster.Response;
+import dev.parley.http.audit.Trail;
 import dev.parley.http.message.ClientCertificate;
 import dev.parley.http.oidc.TestProvider;
 import dev.parley.http.server.HttpReply;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.api.resource.Caller;
-import dev.parley.http.api.resource.WatchedRange;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.store.data.Key;

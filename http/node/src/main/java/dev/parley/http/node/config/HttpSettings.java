@@ -1,6 +1,6 @@
 package dev.parley.http.node.config;
 
-import dev.parley.http.api.resource.EtcdCompatibility;
+import dev.parley.http.api.settings.EtcdCompatibility;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.process.command.AllowedCommand;
-import dev.parley.http.api.resource.EtcdCompatibility;
+import dev.parley.http.api.settings.EtcdCompatibility;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,0 +1,202 @@
+package dev.parley.http.api.caller;
+
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.Request;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.ProcessCommand;
+import dev.parley.store.command.Submission;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Limits;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.TextEncoding;
+import dev.parley.store.data.Texts;
+import dev.parley.store.merkle.Sha256;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.view.RememberedAnswers;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** The headers of a write: {@code Parley-Author}, {@code Idempotency-Key} and {@code Parley-Fence}. */
+public record WriteHeaders(String author, Optional<String> idempotencyKey, List<Submission.Fence> fences) {
+    static final int IDEMPOTENCY_KEY_CHARS_MAX = 255;
+    static final int AUTHOR_CHARS_MAX = 128;
+
+    private static final WriteHeaders NONE = new WriteHeaders("", Optional.empty(), List.of());
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+    private static final List<String> KINDS = List.of("lock", "semaphore", "election", "process");
+
+    /** Headers that change what a request means. They belong to the fingerprint by which a repeated request is recognized. */
+    private static final List<String> MEANINGFUL = List.of("Content-Type", "If-Match", "If-None-Match", "Parley-Fence");
+
+    public static WriteHeaders of(Request request) {
+        boolean none = !request.hasHeader("Parley-Author")
+                && !request.hasHeader("Idempotency-Key")
+                && !request.hasHeader("Parley-Fence");
+        return none ? NONE : new WriteHeaders(author(request), idempotencyKey(request), fences(request));
+    }
+
+    /** Jetty makes one character of each byte. Clients send UTF-8, and some ISO 8859-1, the former default of HTTP. */
+    private static String author(Request request) {
+        byte[] sent = request.header("Parley-Author").orElse("").getBytes(StandardCharsets.ISO_8859_1);
+        String author =
+                new String(sent, TextEncoding.isUtf8(sent) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
+        if (author.codePointCount(0, author.length()) > AUTHOR_CHARS_MAX) {
+            throw Problem.header(
+                    "Parley-Author", "Parley-Author must have at most " + AUTHOR_CHARS_MAX + " characters.");
+        }
+        return author;
+    }
+
+    private static Optional<String> idempotencyKey(Request request) {
+        Optional<String> key = request.header("Idempotency-Key");
+        key.ifPresent(text -> {
+            if (!Texts.isPrintableAscii(text, IDEMPOTENCY_KEY_CHARS_MAX)) {
+                throw Problem.header(
+                        "Idempotency-Key",
+                        "Idempotency-Key must be 1 to " + IDEMPOTENCY_KEY_CHARS_MAX + " printable ASCII characters.");
+            }
+        });
+        return key;
+    }
+
+    private static List<Submission.Fence> fences(Request request) {
+        List<Submission.Fence> fences = new ArrayList<>();
+        for (String line : request.headerLines("Parley-Fence")) {
+            for (String fence : line.split(",", -1)) {
+                fences.add(fence(fence.strip()));
+            }
+        }
+        if (fences.size() > Limits.FENCES_PER_COMMAND_MAX) {
+            throw Problem.header("Parley-Fence", "At most " + Limits.FENCES_PER_COMMAND_MAX + " fences.");
+        }
+        return List.copyOf(fences);
+    }
+
+    private static Submission.Fence fence(String text) {
+        int colon = text.lastIndexOf(':');
+        int slash = text.indexOf('/');
+        String kind = slash < 0 ? "lock" : text.substring(0, slash);
+        String name = colon < slash ? "" : text.substring(slash + 1, Math.max(colon, slash + 1));
+        Optional<Long> token = Numbers.parse(text.substring(colon + 1)).filter(number -> number > 0);
+        if (!KINDS.contains(kind) || !NAME.matcher(name).matches() || token.isEmpty()) {
+            throw Problem.header(
+                    "Parley-Fence",
+                    "Parley-Fence must be <lock>:<token> or <kind>/<name>:<token>, kind lock, semaphore, election or process.");
+        }
+        return new Submission.Fence(kind, name, token.get());
+    }
+
+    /** Submits the command with these headers and answers with its outcome. */
+    public Answer write(Replica replica, Command command, Request request, Bytes body, Duration timeout) {
+        return Outcomes.answer(replica.submit(submission(command, request, body), timeout), Outcomes.Asked.of(command));
+    }
+
+    /** As {@link #write}, but does not wait. */
+    public CompletionStage<Supplier<Answer>> writePromptly(
+            Replica replica, Command command, Request request, Bytes body, Duration timeout) {
+        CompletableFuture<Supplier<Answer>> answer = new CompletableFuture<>();
+        replica.submit(
+                submission(command, request, body),
+                timeout,
+                result -> answer.complete(() -> Outcomes.answer(result, Outcomes.Asked.of(command))));
+        return answer;
+    }
+
+    /** The command with these headers. @throws Problem when it exceeds the limits of a request */
+    public Submission submission(Command command, Request request, Bytes body) {
+        request.limits().check(command);
+        Submission submission = this == NONE
+                ? Submission.of(command)
+                : new Submission(command, author, idempotency(request, body), fences);
+        return withCause(submission, request);
+    }
+
+    /** Whether a request with this idempotency key was answered before, so that its answer will be repeated. */
+    public boolean isAnswered(Caller caller, MapView view) {
+        return idempotencyKey
+                .filter(key -> RememberedAnswers.has(view, caller.scoped(key)))
+                .isPresent();
+    }
+
+    /**
+     * The command of one line of a bulk load. Each line has an idempotency key of its own, made of that of the request.
+     *
+     * @param line counted from 1
+     * @param content of the line
+     */
+    public Submission line(Command command, long line, Supplier<Bytes> content) {
+        if (this == NONE) {
+            return Submission.of(command);
+        }
+        return new Submission(
+                command,
+                author,
+                idempotencyKey.map(key -> new Submission.Idempotency(
+                        key + "\nline " + line,
+                        Bytes.wrap(Sha256.begin().digest(content.get().unsafeArray())))),
+                fences);
+    }
+
+    /**
+     * One of the commands that a large request is split into.
+     *
+     * @param part counted from 0; each has an idempotency key of its own
+     */
+    public Submission part(Command command, Request request, Bytes body, long part) {
+        // A client's own key has no line feed, so it never equals one of these.
+        if (part == 0) {
+            return submission(command, request, body);
+        }
+        var submission = new Submission(
+                command,
+                author,
+                idempotencyKey.map(key -> new Submission.Idempotency(key + "\n" + part, fingerprint(request, body))),
+                fences);
+        return withCause(submission, request);
+    }
+
+    /** A command that follows from one whose answer is remembered already. */
+    public Submission following(Command command) {
+        return new Submission(command, author, Optional.empty(), fences);
+    }
+
+    /** Names the request as the cause, but only of commands that make events: in every put it would waste space in the log. */
+    private static Submission withCause(Submission submission, Request request) {
+        return submission.command().unconditional() instanceof ProcessCommand
+                ? submission.causedBy(EventOrigins.correlation(request))
+                : submission;
+    }
+
+    /** Under what the answer to the request is remembered; empty when it has no idempotency key. */
+    public Optional<Submission.Idempotency> idempotency(Request request, Bytes body) {
+        return idempotencyKey.map(key -> new Submission.Idempotency(key, fingerprint(request, body)));
+    }
+
+    private static Bytes fingerprint(Request request, Bytes body) {
+        MessageDigest digest = Sha256.begin();
+        add(digest, request.method());
+        add(digest, request.path());
+        add(digest, request.query());
+        for (String header : MEANINGFUL) {
+            add(digest, header + ":" + String.join(",", request.headerLines(header)));
+        }
+        digest.update(body.unsafeArray());
+        return Bytes.wrap(digest.digest());
+    }
+
+    private static void add(MessageDigest digest, String part) {
+        digest.update(part.getBytes(StandardCharsets.UTF_8));
+        digest.update((byte) 0);
+    }
+}

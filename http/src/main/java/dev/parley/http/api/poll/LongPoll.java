@@ -1,0 +1,244 @@
+package dev.parley.http.api.poll;
+
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import dev.parley.http.api.read.ClientReplica;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Conditions;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.Request;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Version;
+import dev.parley.store.replica.Replica;
+import java.io.EOFException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Answers a read only when the key has another state than the client knows, or the client's time is over. */
+public final class LongPoll {
+    /** How often a wait checks whether the node stops or the client is gone. */
+    private static final Duration CHECK_EVERY = Duration.ofMillis(500);
+
+    /** Thousands of clients poll the same key ranges. Interning lets them share one copy of those ranges while they wait. */
+    private static final Interner<SharedWaits.Subject> SUBJECTS = Interners.newWeakInterner();
+
+    private final Replica replica;
+    private final LongSupplier nanos;
+    private final BooleanSupplier stopping;
+    private final SharedWaits sharedWaits;
+
+    public LongPoll(Replica replica, LongSupplier nanos, BooleanSupplier stopping) {
+        this(replica, nanos, stopping, new SharedWaits());
+    }
+
+    private LongPoll(Replica replica, LongSupplier nanos, BooleanSupplier stopping, SharedWaits sharedWaits) {
+        this.sharedWaits = sharedWaits;
+        this.replica = replica;
+        this.nanos = nanos;
+        this.stopping = stopping;
+    }
+
+    /** The same, with another view of the state. */
+    public LongPoll on(Replica other) {
+        return other == replica ? this : new LongPoll(other, nanos, stopping, sharedWaits);
+    }
+
+    /**
+     * Waits while {@code If-None-Match} names the current state, for {@code wait} at most.
+     *
+     * @param evaluate makes the answer from the state after the wait
+     */
+    public Answer await(
+            Request request,
+            ReadLevel level,
+            Keyspace keyspace,
+            Key key,
+            Duration wait,
+            Function<OpenRead, Answer> evaluate) {
+        Conditions known = Conditions.of(request);
+        long deadline = nanos.getAsLong() + wait.toNanos();
+        while (true) {
+            long seen;
+            try (OpenRead read = level.open(replica)) {
+                long modRevision =
+                        read.get(keyspace, key).map(Version.Live::modRevision).orElse(0L);
+                if (!known.isKnown(modRevision) || stopping.getAsBoolean() || deadline - nanos.getAsLong() <= 0) {
+                    return answer(read, wait, evaluate);
+                }
+                seen = read.revision();
+            }
+            List<KeyRange> ranges = List.of(KeyRange.single(key));
+            request.waits()
+                    .during(() -> awaitChange(keyspace, ranges, seen, () -> deadline - nanos.getAsLong(), () -> {
+                        if (request.isClientGone()) {
+                            throw clientGone();
+                        }
+                        return true;
+                    }));
+        }
+    }
+
+    /**
+     * Evaluates a read now, and again after each change in the ranges, until it gives another status than 304 or {@code wait} has passed. No
+     * thread waits between the evaluations.
+     *
+     * @param ranges the keys whose change can alter the response
+     * @return completes on a thread that may block, with a supplier that returns the response or throws what went wrong
+     */
+    public CompletableFuture<Supplier<Answer>> whenModified(
+            Request request,
+            ReadLevel level,
+            Keyspace keyspace,
+            List<KeyRange> ranges,
+            Duration wait,
+            Function<OpenRead, Answer> evaluate) {
+        var subject = SUBJECTS.intern(new SharedWaits.Subject(keyspace, ranges, replica instanceof ClientReplica));
+        var poll = new RangePoll(request, level, subject, wait, evaluate);
+        poll.proceed(() -> level.open(replica));
+        return poll.response;
+    }
+
+    /** One thread at a time works on a poll: first the thread of the request, and then a new thread after each wait. */
+    private final class RangePoll implements SharedWaits.Poll {
+        private final CompletableFuture<Supplier<Answer>> response = new CompletableFuture<>();
+        private final Request request;
+        private final ReadLevel level;
+        private final SharedWaits.Subject subject;
+        private final Duration wait;
+        private final Function<OpenRead, Answer> evaluate;
+        private final long deadline;
+        private long waitingSince;
+
+        RangePoll(
+                Request request,
+                ReadLevel level,
+                SharedWaits.Subject subject,
+                Duration wait,
+                Function<OpenRead, Answer> evaluate) {
+            this.request = request;
+            this.level = level;
+            this.subject = subject;
+            this.wait = wait;
+            this.evaluate = evaluate;
+            this.deadline = nanos.getAsLong() + wait.toNanos();
+        }
+
+        /** Completes the response, or begins the next wait. */
+        void proceed(Supplier<OpenRead> open) {
+            Answer answer;
+            long seen;
+            try (OpenRead read = open.get()) {
+                answer = answer(read, wait, evaluate);
+                seen = read.revision();
+            } catch (RuntimeException | Error failure) {
+                response.complete(() -> {
+                    throw failure;
+                });
+                return;
+            }
+            if (answer.status() != 304 || stopping.getAsBoolean() || nanosLeft() <= 0) {
+                response.complete(() -> answer);
+                return;
+            }
+            waitingSince = nanos.getAsLong();
+            SharedWaits.Observer observer =
+                    goesOn -> awaitChange(subject.keyspace(), subject.ranges(), seen, CHECK_EVERY::toNanos, goesOn);
+            sharedWaits.join(subject, seen, observer, this);
+        }
+
+        @Override
+        public long nanosLeft() {
+            return deadline - nanos.getAsLong();
+        }
+
+        @Override
+        public boolean isClientGone() {
+            return request.isClientGone();
+        }
+
+        @Override
+        public void resume(SharedWaits.Reason reason) {
+            Thread.ofVirtual().name("parley-long-poll").start(() -> {
+                request.waits().add(nanos.getAsLong() - waitingSince);
+                proceed(() -> openAfter(reason));
+            });
+        }
+
+        /** After a timeout the node has to prove that it is current, or a node that is cut off would respond with 304 forever. */
+        private OpenRead openAfter(SharedWaits.Reason reason) {
+            if (reason == SharedWaits.Reason.CLIENT_GONE) {
+                throw clientGone();
+            }
+            boolean isWoken = reason == SharedWaits.Reason.GROUP_ENDED && !stopping.getAsBoolean() && nanosLeft() > 0;
+            return isWoken ? level.reopen(replica) : level.open(replica);
+        }
+    }
+
+    private static Request.ClientGone clientGone() {
+        return new Request.ClientGone(
+                new EOFException("the client closed the connection while it waited for a change"));
+    }
+
+    /**
+     * @param goesOn is asked after each {@link #CHECK_EVERY} without a change
+     * @return whether there may be a change
+     */
+    private boolean awaitChange(
+            Keyspace keyspace, List<KeyRange> ranges, long seen, LongSupplier nanosLeft, BooleanSupplier goesOn) {
+        long unchangedUpTo = seen;
+        for (long left; (left = nanosLeft.getAsLong()) > 0 && !stopping.getAsBoolean(); ) {
+            Duration slice = Duration.ofNanos(Math.min(left, CHECK_EVERY.toNanos()));
+            Replica.Change change = firstChange(keyspace, ranges, unchangedUpTo, slice);
+            if (change.found()) {
+                return true;
+            }
+            unchangedUpTo = change.unchangedUpTo();
+            if (!goesOn.getAsBoolean()) {
+                break;
+            }
+        }
+        return false;
+    }
+
+    /** Waits until one of the ranges has changed, or all of them have timed out. */
+    private Replica.Change firstChange(Keyspace keyspace, List<KeyRange> ranges, long since, Duration timeout) {
+        CompletableFuture<Replica.Change> first = new CompletableFuture<>();
+        AtomicInteger waiting = new AtomicInteger(ranges.size());
+        AtomicLong unchangedUpTo = new AtomicLong(Long.MAX_VALUE);
+        for (KeyRange range : ranges) {
+            replica.awaitFirstChange(keyspace, range, since, timeout, change -> {
+                unchangedUpTo.accumulateAndGet(change.unchangedUpTo(), Math::min);
+                if (change.found()) {
+                    first.complete(new Replica.Change(true, since));
+                } else if (waiting.decrementAndGet() == 0) {
+                    first.complete(new Replica.Change(false, unchangedUpTo.get()));
+                }
+            });
+        }
+        // A replica whose thread is stuck must not hold the request beyond its deadline.
+        long limit = timeout.plus(CHECK_EVERY).toNanos();
+        return first.completeOnTimeout(new Replica.Change(false, since), limit, TimeUnit.NANOSECONDS)
+                .join();
+    }
+
+    private static Answer answer(OpenRead read, Duration wait, Function<OpenRead, Answer> evaluate) {
+        String preference = "wait=" + wait.toSeconds();
+        try {
+            return evaluate.apply(read).header("Preference-Applied", preference);
+        } catch (Problem problem) {
+            throw problem.withHeader("Preference-Applied", preference);
+        }
+    }
+}

@@ -1,8 +1,0 @@
-package dev.parley.http.api.resource;
-
-import java.util.List;
-
-/** Serves one subject of the API, under one path or several. */
-public interface Resource {
-    List<Route> routes();
-}

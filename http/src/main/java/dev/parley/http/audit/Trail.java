@@ -1,0 +1,215 @@
+package dev.parley.http.audit;
+
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * What the audit log is told of one request. Values and secrets never come here: of what was sent it knows the names of rights alone. Any
+ * thread.
+ */
+public final class Trail {
+    /** Of a request that nobody writes down. */
+    public static final Trail NONE = new Trail(AuditLog.NONE, () -> 0, "", AuditClass.NONE, new From("", "", ""));
+
+    private static final int OBJECTS_MAX = 10;
+
+    /** What is known of a request before it is looked at. */
+    public record From(String address, String method, String requestId) {}
+
+    private final AuditLog log;
+    private final LongSupplier epochMillis;
+    private final AuditClass routeClass;
+    private final From from;
+
+    // Guarded by this.
+    private final List<Need> needs = new ArrayList<>(2);
+    private boolean hasEnded;
+    private boolean isCut;
+    private String route;
+    private boolean isServed;
+    private boolean isCovered;
+    private boolean refused;
+    private String user = "";
+    private long revision;
+
+    public Trail(AuditLog log, LongSupplier epochMillis, String route, AuditClass routeClass, From from) {
+        this.routeClass = routeClass;
+        this.log = log;
+        this.epochMillis = epochMillis;
+        this.route = route;
+        this.from = from;
+    }
+
+    /**
+     * Says what is served, before it is.
+     *
+     * @param name a route as the reference writes it, or the name of a remote procedure call
+     * @throws Problem when it cannot be written down, and must be
+     */
+    public void serve(String name, AuditClass subject, boolean changes) {
+        if (this == NONE) {
+            return;
+        }
+        boolean covered = log.covers(subject, changes);
+        synchronized (this) {
+            route = name;
+            isServed = true;
+            isCovered = covered;
+        }
+        if (covered) {
+            requireRoom();
+        }
+    }
+
+    /**
+     * Has the request recorded at every audit level, because it discloses a secret.
+     *
+     * @throws Problem when the audit log is full and the node is set to refuse such requests
+     */
+    public void requireRecord() {
+        if (this == NONE) {
+            throw new IllegalStateException("a request that discloses a secret has no audit trail");
+        }
+        synchronized (this) {
+            isCovered = true;
+        }
+        requireRoom();
+    }
+
+    private void requireRoom() {
+        if (!log.hasRoom()) {
+            throw Problem.of(
+                    ProblemType.AUDIT_LOG_FULL,
+                    "The node cannot write its audit log, and the setting audit.when-full is refuse. Nothing was done.");
+        }
+    }
+
+    /** @param name who asks, or claims to */
+    public synchronized void by(String name) {
+        if (this != NONE) {
+            user = name;
+        }
+    }
+
+    /** Remembers what the request is about. */
+    public synchronized void about(Need need) {
+        if (this == NONE || isCut || needs.contains(need)) {
+            return;
+        }
+        if (needs.size() < OBJECTS_MAX) {
+            needs.add(need);
+        } else {
+            isCut = true;
+        }
+    }
+
+    /** A right was missing. */
+    public synchronized void refused() {
+        if (this != NONE) {
+            refused = true;
+        }
+    }
+
+    /** As {@link #refused()}; on a WebSocket, whose request is over, as {@link #refusedPart}. */
+    public void refused(Need need) {
+        boolean isOver;
+        synchronized (this) {
+            refused();
+            isOver = hasEnded;
+        }
+        if (isOver) {
+            refusedPart(need);
+        }
+    }
+
+    /** One message of a stream was refused. That is a line of its own, because the stream may go on for days. May wait for the disk. */
+    public void refusedPart(Need need) {
+        if (this != NONE) {
+            log.add(entry(List.of(need), false, 403));
+        }
+    }
+
+    /** @param reached the revision of the state after a command */
+    public synchronized void reached(long reached) {
+        if (this != NONE) {
+            revision = reached;
+        }
+    }
+
+    /** Where a change of rights comes from, as the ledger of these has it. Empty when nobody knows. */
+    public synchronized String origin() {
+        if (this == NONE) {
+            return "";
+        }
+        JsonWriter json = new JsonWriter(256).object().name("user").text(user);
+        json.name("address").text(from.address()).name("node").text(log.node());
+        json.name("request_id").text(from.requestId()).end();
+        return new String(json.toBytes(), java.nio.charset.StandardCharsets.UTF_8);
+    }
+
+    /** As {@link #answered(int)}, with the revision that the answer names. */
+    public boolean answered(Answer answer) {
+        if (this == NONE || !endsKept(answer.status())) {
+            return true;
+        }
+        answer.header(Answer.REVISION).flatMap(Numbers::parse).ifPresent(this::reached);
+        return log.add(entry(answer.status()));
+    }
+
+    /**
+     * The answer is known, or begins. Only the first call counts.
+     *
+     * @return false when it must not be sent, because it is not written down
+     */
+    public boolean answered(int status) {
+        return this == NONE || !endsKept(status) || log.add(entry(status));
+    }
+
+    /** Ends the request. @return whether this is its first end, and is to be written down */
+    private synchronized boolean endsKept(int status) {
+        if (hasEnded) {
+            return false;
+        }
+        hasEnded = true;
+        return refused || status == 401 || status == 403 || (isServed ? isCovered : log.covers(routeClass, false));
+    }
+
+    private synchronized AuditEntry.Answered entry(int status) {
+        return entry(needs, isCut, status);
+    }
+
+    private synchronized AuditEntry.Answered entry(List<Need> about, boolean isMore, int status) {
+        return new AuditEntry.Answered(
+                epochMillis.getAsLong(),
+                user,
+                from.address(),
+                from.method(),
+                route,
+                objects(about),
+                isMore,
+                status,
+                revision,
+                from.requestId());
+    }
+
+    /** What is known by name says more than that there is something. */
+    private static List<String> objects(List<Need> needs) {
+        List<String> named = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (Need need : needs) {
+            switch (need) {
+                case Need.Of(var verb, var kind, var range) -> named.add(new Permission(verb, kind, range).toString());
+                case Need.Somewhere(var verb, var kind, var suggested) -> others.add(verb.text() + " " + kind.text());
+            }
+        }
+        return named.isEmpty() ? others : named;
+    }
+}
