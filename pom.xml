@@ -638,12 +638,12 @@
        -->dev.parley.http.api.kv.BulkAnswers,<!--
        -->dev.parley.http.api.maintenance.ScrubResource,<!--
        -->dev.parley.http.api.watch.RecentMessages,<!--
-       -->dev.parley.http.cli.BackupCommand,<!--
-       -->dev.parley.http.cli.NodeCommand,<!--
-       -->dev.parley.http.cli.RecoverCommand,<!--
-       -->dev.parley.http.cli.RestoreCommand,<!--
-       -->dev.parley.http.cli.RunningNode,<!--
-       -->dev.parley.http.cli.VerifyCommand,<!--
+       -->dev.parley.http.cli.backup.BackupCommand,<!--
+       -->dev.parley.http.cli.backup.RecoverCommand,<!--
+       -->dev.parley.http.cli.backup.RestoreCommand,<!--
+       -->dev.parley.http.cli.backup.VerifyCommand,<!--
+       -->dev.parley.http.cli.node.NodeCommand,<!--
+       -->dev.parley.http.cli.node.RunningNode,<!--
        -->dev.parley.http.message.Problem,<!--
        -->dev.parley.http.message.WebSocketClosing,<!--
        -->dev.parley.http.node.PeerTransport,<!--

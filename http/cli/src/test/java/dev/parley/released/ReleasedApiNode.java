@@ -1,7 +1,7 @@
 package dev.parley.released;
 
 import dev.parley.http.TestPorts;
-import dev.parley.http.cli.TestProgram;
+import dev.parley.http.cli.fixture.TestProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.parley.released;
 
-import dev.parley.http.cli.TestProgram;
+import dev.parley.http.cli.fixture.TestProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.parley.released;
 
-import dev.parley.http.cli.BusyMachine;
-import dev.parley.http.cli.TestProgram;
+import dev.parley.http.cli.fixture.BusyMachine;
+import dev.parley.http.cli.fixture.TestProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

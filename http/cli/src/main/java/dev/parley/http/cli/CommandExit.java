@@ -1,12 +1,12 @@
 package dev.parley.http.cli;
 
 import dev.parley.http.cli.cert.CertFailure;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.FileFailure;
-import dev.parley.http.cli.console.OutputLost;
-import dev.parley.http.cli.console.StreamKind;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.OutputLost;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.config.ConfigException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

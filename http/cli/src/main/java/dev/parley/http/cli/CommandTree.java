@@ -1,26 +1,52 @@
 package dev.parley.http.cli;
 
 import dev.parley.http.Nearest;
+import dev.parley.http.cli.access.AccessCommands;
+import dev.parley.http.cli.access.IssuerCommands;
 import dev.parley.http.cli.access.LoginCommand;
 import dev.parley.http.cli.access.LogoutCommand;
+import dev.parley.http.cli.access.UserCommands;
+import dev.parley.http.cli.audit.AuditCommands;
+import dev.parley.http.cli.backup.BackupCommand;
 import dev.parley.http.cli.backup.ExtractCommand;
+import dev.parley.http.cli.backup.RecoverCommand;
+import dev.parley.http.cli.backup.RestoreCommand;
+import dev.parley.http.cli.backup.VerifyCommand;
+import dev.parley.http.cli.bench.BenchCommand;
 import dev.parley.http.cli.cert.CertCommands;
-import dev.parley.http.cli.cluster.EventsCommand;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.GivenOptions;
-import dev.parley.http.cli.console.OneLine;
-import dev.parley.http.cli.console.ProgramArguments;
-import dev.parley.http.cli.console.StreamKind;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.config.ConfigCommands;
+import dev.parley.http.cli.doctor.DoctorCommand;
+import dev.parley.http.cli.etcd.EtcdCommands;
+import dev.parley.http.cli.help.BuildVersion;
 import dev.parley.http.cli.help.CommandHelp;
 import dev.parley.http.cli.help.CompletionCommand;
+import dev.parley.http.cli.hook.HookCommands;
+import dev.parley.http.cli.kv.KvCommands;
 import dev.parley.http.cli.lease.LeaseCommands;
 import dev.parley.http.cli.lock.ElectionCommands;
+import dev.parley.http.cli.lock.GuardedRunCommand;
 import dev.parley.http.cli.lock.LocksCommands;
-import dev.parley.http.cli.output.OutputForm;
-import dev.parley.http.cli.output.PrintingCommand;
+import dev.parley.http.cli.members.MembersCommands;
+import dev.parley.http.cli.node.ClusterCommand;
+import dev.parley.http.cli.node.DevCommand;
+import dev.parley.http.cli.node.NodeCommand;
+import dev.parley.http.cli.process.ProcessCommands;
+import dev.parley.http.cli.prove.ProveCommand;
+import dev.parley.http.cli.quota.QuotaCommands;
 import dev.parley.http.cli.run.RunProgramCommand;
+import dev.parley.http.cli.shared.output.OutputForm;
+import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.GivenOptions;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.ProgramArguments;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.cli.status.EventsCommand;
+import dev.parley.http.cli.status.StatusCommand;
+import dev.parley.http.cli.training.TrainClientCommand;
+import dev.parley.http.cli.training.TrainCommand;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,16 +67,16 @@ import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** All commands, and what happens to a command line that none of them takes. */
-final class CommandTree {
+public final class CommandTree {
     private final Terminal terminal;
     private final CommandLine root;
 
-    CommandTree(Terminal terminal) {
+    public CommandTree(Terminal terminal) {
         this(terminal, commands(terminal).keySet());
     }
 
     /** The part of the tree that these words need; to make all of it takes longer than most commands. */
-    static CommandTree of(Terminal terminal, List<String> words) {
+    public static CommandTree of(Terminal terminal, List<String> words) {
         int command = flagsBefore(words);
         boolean isEnough = command < words.size()
                 && !words.get(command).equals("completion")
@@ -127,7 +153,7 @@ final class CommandTree {
         all.put("recover", () -> new RecoverCommand(terminal));
         all.put("completion", () -> new CompletionCommand(terminal));
         all.put("train", () -> new TrainCommand(terminal));
-        all.put("train-client", () -> new TrainClientCommand(terminal));
+        all.put("train-client", () -> new TrainClientCommand(terminal, words -> Main.run(words, terminal)));
         return all;
     }
 
@@ -142,11 +168,11 @@ final class CommandTree {
     }
 
     /** The commands without {@code help}, which is none of them. */
-    CommandLine line() {
+    public CommandLine line() {
         return root;
     }
 
-    int run(String... arguments) {
+    public int run(String... arguments) {
         if (arguments.length == 1 && arguments[0].equals("version")) {
             return run("--version");
         }

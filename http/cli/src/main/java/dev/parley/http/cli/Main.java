@@ -1,11 +1,14 @@
 package dev.parley.http.cli;
 
 import dev.parley.coordination.zookeeper.server.JvmSettings;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.StandardOutput;
-import dev.parley.http.cli.console.StartWords;
-import dev.parley.http.cli.console.StreamKind;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.kv.PlainKvCommand;
+import dev.parley.http.cli.node.DevCommand;
+import dev.parley.http.cli.node.NodeCommand;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StartWords;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.NameService;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -42,7 +45,7 @@ public final class Main {
     }
 
     /** Runs one command line and returns its exit code. */
-    static int run(List<String> words, Terminal terminal) {
+    public static int run(List<String> words, Terminal terminal) {
         Optional<Runnable> plain = plain(words, terminal);
         if (plain.isEmpty()) {
             return CommandTree.of(terminal, words).run(words.toArray(String[]::new));

@@ -1,4 +1,7 @@
-/** The command line: what people and scripts type. Knows the node, and everything else by HTTP. */
+/**
+ * The entry point of the command line. Each subject has a package with its commands, and {@code shared} holds what they have in
+ * common.
+ */
 @NullMarked
 package dev.parley.http.cli;
 

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.StandardOutput;
-import dev.parley.http.cli.console.StreamKind;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.command.EntryCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

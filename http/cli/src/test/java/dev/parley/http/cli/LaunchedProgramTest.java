@@ -3,6 +3,7 @@ package dev.parley.http.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.http.cli.fixture.ParleyProcess;
 import dev.parley.http.server.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;

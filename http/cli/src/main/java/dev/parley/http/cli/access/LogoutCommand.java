@@ -1,13 +1,13 @@
 package dev.parley.http.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.cli.client.AccessFile;
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeUrl;
-import dev.parley.http.cli.client.SavedLogins;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
+import dev.parley.http.cli.shared.client.SavedLogins;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

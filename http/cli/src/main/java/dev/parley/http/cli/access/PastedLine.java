@@ -1,10 +1,10 @@
 package dev.parley.http.cli.access;
 
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.FileFailure;
-import dev.parley.http.cli.console.StreamKind;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,4 +1,7 @@
-/** Signing in and out, and the roles that the command line creates for applications. */
+/**
+ * The commands for access control: {@code login}, {@code logout}, {@code access}, {@code admin}, {@code app}, {@code user},
+ * {@code role}, {@code token} and {@code issuer}.
+ */
 @NullMarked
 package dev.parley.http.cli.access;
 

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.backup;
 
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.store.backup.RevisionFloor;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.backup;
 
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveKey;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.backup;
 
-import dev.parley.http.cli.client.NodeUrl;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.client.NodeUrl;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.continuous.BackupCatalog;
 import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;

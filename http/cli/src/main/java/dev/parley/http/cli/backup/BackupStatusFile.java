@@ -1,8 +1,8 @@
 package dev.parley.http.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeUrl;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.store.backup.continuous.BackupCatalog;
 import java.io.IOException;
 import java.nio.file.Files;

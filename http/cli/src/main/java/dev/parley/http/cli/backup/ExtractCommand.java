@@ -1,12 +1,12 @@
 package dev.parley.http.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.FileFailure;
-import dev.parley.http.cli.console.KeyFile;
-import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.output.PrintingCommand;
+import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.KeyFile;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.directory.ScratchTables;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.backup;
 
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.backup.continuous.RecoveryPoint;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -2,10 +2,10 @@ package dev.parley.http.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.StoredSecret;
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.doctor.Diagnosis;
 import dev.parley.http.cli.doctor.SecretsCheck;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.storage.StateView;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.parley.http.api.kv.BulkLine;
 import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.cli.client.Endpoint;
+import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;

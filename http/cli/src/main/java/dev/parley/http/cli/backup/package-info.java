@@ -1,4 +1,4 @@
-/** The client side of backups: downloading a full backup, and following the log into a directory. */
+/** {@code parley backup}, {@code verify}, {@code restore}, {@code extract} and {@code recover}. */
 @NullMarked
 package dev.parley.http.cli.backup;
 

@@ -1,7 +1,4 @@
-/**
- * The load generator: closed loops over keep-alive connections, a few threads for all of them, so that on a machine it
- * shares with the nodes it measures them and not itself.
- */
+/** {@code parley bench}: the benchmark commands, and the local clusters that a comparison starts. */
 @NullMarked
 package dev.parley.http.cli.bench;
 

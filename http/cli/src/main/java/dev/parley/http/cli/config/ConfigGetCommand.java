@@ -1,12 +1,13 @@
 package dev.parley.http.cli.config;
 
 import dev.parley.http.appconfig.ReaderWarnings;
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.OneLine;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.ProfileOption;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.console.OneLine;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

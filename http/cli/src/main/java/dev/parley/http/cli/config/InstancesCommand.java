@@ -1,11 +1,11 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.OneLine;
-import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.EmergencyOption;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.CommandGroup;
-import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.output.Listing;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.EmergencyOption;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.OneLine;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.OneLine;
 import picocli.CommandLine.Option;
 
 /** The option that selects which client's view of a roll-out a command shows. */

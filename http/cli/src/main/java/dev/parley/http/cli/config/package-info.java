@@ -1,4 +1,4 @@
-/** The subcommands of {@code parley config} that read, change and compare entries and layers. */
+/** {@code parley config}: reads, changes, compares and rolls out configuration. */
 @NullMarked
 package dev.parley.http.cli.config;
 

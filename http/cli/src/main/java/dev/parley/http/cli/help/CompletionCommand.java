@@ -1,6 +1,6 @@
 package dev.parley.http.cli.help;
 
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,14 +1,14 @@
 package dev.parley.http.cli.lease;
 
 import dev.parley.client.failover.LeaseRenewer;
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.console.CommandGroup;
-import dev.parley.http.cli.console.OneLine;
-import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.output.Listing;
-import dev.parley.http.cli.request.PagedListing;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.PagedListing;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine;

@@ -2,11 +2,11 @@ package dev.parley.http.cli.lease;
 
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.client.failover.RequestFailure;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.FailureMessages;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.FailureMessages;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.config.Units;
 import java.time.Duration;
 

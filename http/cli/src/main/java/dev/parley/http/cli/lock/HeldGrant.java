@@ -2,8 +2,8 @@ package dev.parley.http.cli.lock;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.LockWaiter;
-import dev.parley.http.cli.console.Terminal;
 import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,4 +1,4 @@
-/** The subcommands of {@code parley locks} and {@code parley election}. An election is a lock whose holder publishes a value. */
+/** {@code parley lock}, {@code locks} and {@code election}. An election is a lock whose holder publishes a value. */
 @NullMarked
 package dev.parley.http.cli.lock;
 

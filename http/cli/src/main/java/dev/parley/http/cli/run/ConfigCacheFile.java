@@ -1,9 +1,9 @@
 package dev.parley.http.cli.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.FileFailure;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.run;
 
 import dev.parley.client.failover.Failover;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

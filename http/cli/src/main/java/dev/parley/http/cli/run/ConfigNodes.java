@@ -1,14 +1,14 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.cli.client.AccessFile;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.client.NodeAnswer;
-import dev.parley.http.cli.client.NodeUrl;
-import dev.parley.http.cli.client.SavedLogins;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.Terminal;
-import dev.parley.http.cli.output.WaitNotice;
+import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.NodeUrl;
+import dev.parley.http.cli.shared.client.SavedLogins;
+import dev.parley.http.cli.shared.output.WaitNotice;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

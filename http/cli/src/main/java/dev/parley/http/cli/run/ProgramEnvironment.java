@@ -1,12 +1,12 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.cli.client.AccessFile;
+import dev.parley.http.cli.shared.client.AccessFile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The variables that the program and its commands get whatever the layers say. */
-final class ProgramEnvironment {
+public final class ProgramEnvironment {
     static final String CLIENT = "PARLEY_CLIENT";
     static final String FILE = "PARLEY_FILE";
 
@@ -19,7 +19,7 @@ final class ProgramEnvironment {
     private ProgramEnvironment() {}
 
     /** Returns a modifiable copy of this JVM's environment, as it was before the launcher script changed it. */
-    static Map<String, String> ofCaller(Map<String, String> inherited) {
+    public static Map<String, String> ofCaller(Map<String, String> inherited) {
         Map<String, String> environment = new HashMap<>(inherited);
         environment.remove(ADDED);
         List.of(inherited.getOrDefault(ADDED, "").split(" ")).forEach(environment::remove);

@@ -1,9 +1,11 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.cli.console.FileFailure;
 import dev.parley.http.cli.run.StepResult.ProgramEnded;
 import dev.parley.http.cli.run.StepResult.StepBlocked;
 import dev.parley.http.cli.run.StepResult.StepFailed;
+import dev.parley.http.cli.shared.child.ChildProcess;
+import dev.parley.http.cli.shared.child.PosixSignals;
+import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.node.config.Units;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.parley.http.cli.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.cli.client.AskingCommand;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.run.RunAction.ReportLayer;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.cli.console.CommandFailure;
 import dev.parley.http.cli.run.RunAction.ConfirmRollout;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
@@ -8,6 +7,8 @@ import dev.parley.http.cli.run.RunAction.PerformStep;
 import dev.parley.http.cli.run.RunAction.RejectRollout;
 import dev.parley.http.cli.run.RunAction.ReportLayer;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
+import dev.parley.http.cli.shared.child.ChildProcess;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,14 +1,15 @@
 package dev.parley.http.cli.run;
 
 import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.FileFailure;
-import dev.parley.http.cli.console.GivenOptions;
-import dev.parley.http.cli.console.HostName;
-import dev.parley.http.cli.console.OneLine;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.child.PosixSignals;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.GivenOptions;
+import dev.parley.http.cli.shared.terminal.HostName;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.node.config.Units;
 import java.nio.file.Files;

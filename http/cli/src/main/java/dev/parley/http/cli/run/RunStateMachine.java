@@ -10,7 +10,6 @@ import static dev.parley.http.cli.run.RunStep.STOP;
 import static dev.parley.http.cli.run.RunStep.VERIFY;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.http.cli.console.ExitCode;
 import dev.parley.http.cli.run.RunAction.ConfirmRollout;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
@@ -22,6 +21,7 @@ import dev.parley.http.cli.run.StepResult.ProgramEnded;
 import dev.parley.http.cli.run.StepResult.StepBlocked;
 import dev.parley.http.cli.run.StepResult.StepFailed;
 import dev.parley.http.cli.run.StepResult.StepSucceeded;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.TestPorts;
-import dev.parley.http.cli.console.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;

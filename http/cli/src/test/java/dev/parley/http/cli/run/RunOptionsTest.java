@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.console.CommandFailure;
-import dev.parley.http.cli.console.ExitCode;
-import dev.parley.http.cli.console.HostName;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.HostName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.cli.client.Endpoint;
-import dev.parley.http.cli.console.StandardOutput;
-import dev.parley.http.cli.console.StreamKind;
-import dev.parley.http.cli.console.Terminal;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;

@@ -1,0 +1,216 @@
+package dev.parley.http.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley access}: how rights are enforced, and who may do what. */
+public final class AccessCommands {
+    private AccessCommands() {}
+
+    public static CommandLine access(Terminal terminal) {
+        return CommandGroup.group("access", "Shows and sets how rights are enforced, and says who may do what.")
+                .addSubcommand("show", new Show(terminal))
+                .addSubcommand(
+                        "off",
+                        CommandGroup.described(
+                                new SetMode(terminal, "off"), "Turns rights off: everybody may do everything."))
+                .addSubcommand(
+                        "observe",
+                        CommandGroup.described(
+                                new SetMode(terminal, "observe"),
+                                "Refuses nothing, and notes for parley access report what enforced rights would"
+                                        + " refuse."))
+                .addSubcommand(
+                        "enforce",
+                        CommandGroup.described(
+                                new SetMode(terminal, "enforce"),
+                                "Refuses every request whose user lacks the right to it. Make an administrator first,"
+                                        + " with parley admin."))
+                .addSubcommand("report", new Report(terminal))
+                .addSubcommand("can", new Can(terminal));
+    }
+
+    /** What these commands have in common. */
+    abstract static class Asking extends AskingCommand {
+        Asking(Terminal terminal) {
+            super(terminal);
+        }
+
+        /** Headers that prove who asks, beside those of the access file. */
+        Map<String, String> proof() {
+            return JSON;
+        }
+
+        final NodeAnswer put(String path, ObjectNode body) {
+            return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), proof());
+        }
+
+        final NodeAnswer putUser(String name, List<String> roles) {
+            return putUser(name, roles, Endpoint.JSON.createObjectNode());
+        }
+
+        /** @param binding the user's issuer and claims; a command that only changes those keeps the user's roles */
+        final NodeAnswer putUser(String name, List<String> roles, ObjectNode binding) {
+            ObjectNode body = binding.deepCopy();
+            if (!roles.isEmpty() || binding.isEmpty()) {
+                roles.forEach(body.putArray("roles")::add);
+            }
+            return put("/v1/access/users/" + Endpoint.encodeName(name), body);
+        }
+
+        final NodeAnswer putRole(String name, List<String> permissions) {
+            ObjectNode body = Endpoint.JSON.createObjectNode();
+            permissions.forEach(body.putArray("permissions")::add);
+            return put("/v1/access/roles/" + Endpoint.encodeName(name), body);
+        }
+
+        /** Makes a token and writes it where only its owner can read it. @param user empty: whoever asks */
+        final NodeAnswer makeToken(String user, String ttl, Path out) {
+            ObjectNode body = Endpoint.JSON.createObjectNode();
+            if (!user.isEmpty()) {
+                body.put("user", user);
+            }
+            if (!ttl.isEmpty()) {
+                body.put("ttl", ttl);
+            }
+            AccessFile.requireNew(out);
+            NodeAnswer answer =
+                    ask("POST", "/v1/access/tokens", body.toString().getBytes(StandardCharsets.UTF_8), proof());
+            AccessFile.write(out, answer.json().path("token").asText());
+            return answer;
+        }
+
+        /** What programs are told, and people. */
+        final void tell(String name, String value, String sentence) {
+            print(Endpoint.JSON.createObjectNode().put(name, value), sentence);
+        }
+    }
+
+    // -- how rights are enforced ------------------------------------------------------------------------------------
+
+    @Command(name = "show", description = "Prints how rights are enforced, and who asks.")
+    static final class Show extends Asking {
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer answer = get("/v1/access");
+            String user = answer.json().path("user").asText();
+            print(answer, "mode " + answer.json().path("mode").asText() + (user.isEmpty() ? "" : ", you are " + user));
+        }
+    }
+
+    @Command
+    static final class SetMode extends Asking {
+        private final String mode;
+
+        SetMode(Terminal terminal, String mode) {
+            super(terminal);
+            this.mode = mode;
+        }
+
+        @Override
+        public void run() {
+            put("/v1/access", Endpoint.JSON.createObjectNode().put("mode", mode));
+            tell("mode", mode, "mode " + mode);
+            if (!mode.equals("off") && !form.isJson()) {
+                for (JsonNode user : get("/v1/access/users").json().path("users")) {
+                    if (user.path("roles").toString().contains("\"root\"")) {
+                        terminal.out()
+                                .println("may do everything: "
+                                        + user.path("name").asText());
+                    }
+                }
+            }
+        }
+    }
+
+    @Command(name = "report", description = "Prints what this node would have refused since rights are observed.")
+    static final class Report extends Asking {
+        Report(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer answer = get("/v1/access/report");
+            print(answer, "refusals", Listing.table(Report::line, "times", "user", "missing"));
+            if (form.isJson()) {
+                return;
+            }
+            for (JsonNode made : answer.json().path("without_user")) {
+                String kind = made.path("kind").asText();
+                terminal.out()
+                        .println("The " + kind + " " + made.path("name").asText()
+                                + " belongs to no user. Put it again before rights are enforced.");
+            }
+        }
+
+        private static String line(JsonNode refusal) {
+            String user = refusal.path("user").asText();
+            return String.format(
+                    "%8d  %-16s %s",
+                    refusal.path("times").asLong(),
+                    user.isEmpty() ? "(nobody)" : user,
+                    refusal.path("missing").asText());
+        }
+    }
+
+    @Command(name = "can", description = "Says whether a user may do something, and if not, what is missing.")
+    static final class Can extends Asking {
+        @Parameters(index = "0", paramLabel = "<user>")
+        String user = "";
+
+        @Parameters(
+                index = "1..*",
+                arity = "2..3",
+                paramLabel = "<permission>",
+                description = "Verb, kind and name, as in: write key orders/7")
+        List<String> permission = List.of();
+
+        Can(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String asked = String.join(" ", permission);
+            NodeAnswer answer =
+                    get("/v1/access/check?user=" + Endpoint.encode(user) + "&permission=" + Endpoint.encode(asked));
+            JsonNode said = answer.json();
+            StringBuilder roles = new StringBuilder();
+            said.path("roles")
+                    .forEach(role -> roles.append(roles.isEmpty() ? "" : ", ").append(role.asText()));
+            String through = roles.isEmpty() ? "has no role" : "has the roles " + roles;
+            boolean allowed = said.path("allowed").asBoolean();
+            print(
+                    answer,
+                    allowed
+                            ? "yes: " + user + " " + through
+                            : "no: " + user + " lacks " + said.path("missing").asText() + "; it " + through);
+            if (!allowed) {
+                throw new CommandFailure(ExitCode.FAILED, user + " may not " + asked);
+            }
+        }
+    }
+
+    // -- users and roles --------------------------------------------------------------------------------------------
+}

@@ -1,0 +1,227 @@
+package dev.parley.http.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.node.config.ConfigException;
+import dev.parley.http.node.config.TextFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley issuer}: the OpenID Connect providers whose tokens the cluster trusts. */
+public final class IssuerCommands {
+    private static final String PATH = "/v1/access/issuers";
+    private static final int FILE_BYTES_MAX = 256 << 10;
+
+    private IssuerCommands() {}
+
+    public static CommandLine issuer(Terminal terminal) {
+        return CommandGroup.group("issuer", "Manages the trusted OpenID Connect providers.")
+                .addSubcommand("put", new PutIssuer(terminal))
+                .addSubcommand("list", new ListIssuers(terminal))
+                .addSubcommand(
+                        "remove",
+                        CommandGroup.described(
+                                new UserCommands.Remove(terminal, "issuers"),
+                                "Deletes an issuer, and the users of the people who signed in through it."));
+    }
+
+    private static void warnOfFetchError(Terminal terminal, JsonNode issuer) {
+        if (issuer.has("fetch_error")) {
+            terminal.err()
+                    .println("warning: the node could not fetch the keys of "
+                            + issuer.path("name").asText() + ". "
+                            + issuer.path("fetch_error").asText());
+        }
+    }
+
+    @Command(
+            name = "put",
+            aliases = "set",
+            description = "Creates an issuer, or replaces all of its settings. Needs the role root.")
+    static final class PutIssuer extends AccessCommands.Asking {
+        @Parameters(paramLabel = "<issuer>")
+        String name = "";
+
+        @Option(
+                names = "--url",
+                required = true,
+                converter = OneLine.class,
+                paramLabel = "<url>",
+                description = "The exact value of the claim iss in its tokens.")
+        String url = "";
+
+        @Option(
+                names = "--audience",
+                required = true,
+                converter = OneLine.class,
+                paramLabel = "<audience>",
+                description = "A value that the claim aud must contain. Also the client id with which people sign in.")
+        String audience = "";
+
+        @Option(
+                names = "--keys",
+                paramLabel = "<file>",
+                description = "A JSON Web Key Set. Without it, nodes fetch the keys from the issuer.")
+        @Nullable
+        Path keys;
+
+        @Option(
+                names = "--issuer-ca",
+                paramLabel = "<file>",
+                description = "The CA of the issuer's TLS certificate, in PEM format.")
+        @Nullable
+        Path ca;
+
+        @Option(
+                names = "--group",
+                converter = OneLine.class,
+                paramLabel = "<group=role>",
+                description = "Lets the members of a group sign in with this role. Can be repeated.")
+        List<String> groups = new ArrayList<>();
+
+        @Option(
+                names = "--groups-claim",
+                converter = OneLine.class,
+                paramLabel = "<claim>",
+                description = "The claim that lists a person's groups. Default: groups")
+        String groupsClaim = "";
+
+        @Option(
+                names = "--name-claim",
+                converter = OneLine.class,
+                paramLabel = "<claim>",
+                description = "The claim that becomes a person's user name. Default: email")
+        String nameClaim = "";
+
+        @Option(
+                names = "--scope",
+                converter = OneLine.class,
+                paramLabel = "<scope>",
+                description = "A scope to request in addition to openid. Can be repeated. Default: email and profile")
+        List<String> scopes = new ArrayList<>();
+
+        @Option(
+                names = "--client-secret-file",
+                paramLabel = "<file>",
+                description =
+                        "The secret of a confidential client. An empty file removes the stored secret, which is otherwise kept.")
+        @Nullable
+        Path clientSecret;
+
+        @Option(
+                names = "--console-url",
+                converter = OneLine.class,
+                paramLabel = "<url>",
+                description = "The cluster's address as browsers reach it.")
+        String consoleUrl = "";
+
+        PutIssuer(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String path = PATH + "/" + Endpoint.encodeName(name);
+            put(path, body());
+            tell("issuer", name, "issuer " + name);
+            try {
+                warnOfFetchError(terminal, get(path).json());
+            } catch (CommandFailure failure) {
+                terminal.err()
+                        .println("warning: the issuer was saved, but its keys were not checked: "
+                                + failure.getMessage());
+            }
+        }
+
+        private ObjectNode body() {
+            ObjectNode body = Endpoint.JSON.createObjectNode().put("url", url).put("audience", audience);
+            body.put("groups_claim", groupsClaim).put("name_claim", nameClaim).put("console_url", consoleUrl);
+            scopes.forEach(body.putArray("scopes")::add);
+            ObjectNode roles = body.putObject("groups");
+            for (String mapping : groups) {
+                int separator = mapping.lastIndexOf('='); // the names of LDAP groups contain equals signs
+                if (separator <= 0) {
+                    throw new CommandFailure(
+                            ExitCode.USAGE, "--group must be a group and a role, as in /orders-team=orders-editor");
+                }
+                roles.withArrayProperty(mapping.substring(0, separator)).add(mapping.substring(separator + 1));
+            }
+            if (keys != null) {
+                body.set("keys", readKeys(keys));
+            }
+            if (ca != null) {
+                body.put("ca", read(ca));
+            }
+            if (clientSecret != null) {
+                body.put("client_secret", AccessFile.firstLine(clientSecret));
+            }
+            return body;
+        }
+
+        private static JsonNode readKeys(Path file) {
+            try {
+                return Endpoint.JSON.readTree(read(file));
+            } catch (IOException malformed) {
+                throw new CommandFailure(ExitCode.USAGE, file + " must hold a JSON Web Key Set: {\"keys\":[…]}");
+            }
+        }
+
+        private static String read(Path file) {
+            try (InputStream in = Files.newInputStream(file)) {
+                byte[] content = in.readNBytes(FILE_BYTES_MAX + 1);
+                if (content.length > FILE_BYTES_MAX) {
+                    throw new CommandFailure(ExitCode.USAGE, file + " has more than " + FILE_BYTES_MAX + " bytes");
+                }
+                return TextFile.decode(file.toString(), content);
+            } catch (ConfigException otherEncoding) {
+                throw new CommandFailure(ExitCode.USAGE, String.valueOf(otherEncoding.getMessage()));
+            } catch (IOException failure) {
+                throw new CommandFailure(ExitCode.FAILED, FileFailure.sentence(failure));
+            }
+        }
+    }
+
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "Prints all issuers, and warns of keys that cannot be fetched. --json shows all settings.")
+    static final class ListIssuers extends AccessCommands.Asking {
+        ListIssuers(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer answer = get(PATH);
+            print(answer, "issuers", Listing.table(ListIssuers::line, "name", "audience", "url"));
+            answer.json().path("issuers").forEach(issuer -> warnOfFetchError(terminal, issuer));
+        }
+
+        private static String line(JsonNode issuer) {
+            return String.format(
+                    "%-16s %s %s",
+                    issuer.path("name").asText(),
+                    issuer.path("audience").asText(),
+                    issuer.path("url").asText());
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.parley.http.cli.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.ProfileOption;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley app new}: a role, a user and a token for an application. */
+@Command(
+        name = "new",
+        description =
+                "Creates a user that may use the keys and the configuration below <name>/, and the locks, processes and"
+                        + " other resources that are named <name> or <name>-<anything>. With --profile, the user is named"
+                        + " <name>.<profile> and can only read the configuration and the secrets of those layers.")
+final class NewAppCommand extends AccessCommands.Asking {
+    @Parameters(paramLabel = "<name>")
+    String name = "";
+
+    @Option(
+            names = "--out",
+            paramLabel = "<file>",
+            description = "Gets the token; a new file. Required without --issuer.")
+    @Nullable
+    Path out;
+
+    @Mixin
+    ClaimOptions claims = new ClaimOptions();
+
+    @Mixin
+    ProfileOption profiles = new ProfileOption();
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    NewAppCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        ObjectNode binding = claims.fields();
+        if (out != null) {
+            AccessFile.requireNew(out);
+        } else if (binding.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "--out must be given, or --issuer and --claim");
+        }
+        ApplicationRole role = wantedRole();
+        List<ApplicationRole> existing = ApplicationRole.allIn(readIfAllowed("/v1/access/roles"));
+        requireNameFree(role, existing);
+        for (ApplicationRole other : existing) {
+            role = role.without(other);
+            if (other.reaches(role)) {
+                putRole(other.name(), other.without(role).permissionTexts());
+                terminal.err().println("the role " + other.name() + " no longer covers the names of " + name);
+            }
+        }
+        putRole(role.name(), role.permissionTexts());
+        putUser(role.user(), List.of(role.name()), binding);
+        claims.warnOfWildcards(terminal);
+        if (out == null) {
+            tell("user", role.user(), "user " + role.user() + ", for JWTs from " + claims.issuer);
+            return;
+        }
+        makeToken(role.user(), "", out);
+        tell("user", role.user(), "user " + role.user() + ", token in " + out);
+    }
+
+    private ApplicationRole wantedRole() {
+        List<String> active = profiles.profiles();
+        boolean onlyReads = spec.commandLine().getParseResult().hasMatchedOption("--profile");
+        if (!LayerNames.isApplication(name)
+                || onlyReads && (active.isEmpty() || !active.stream().allMatch(LayerNames::isProfile))) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "the names of an application and its profiles must be " + LayerNames.RULE);
+        }
+        if (!onlyReads && name.equals(LayerNames.SHARED)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "every application inherits the configuration below " + name + "/; choose another name");
+        }
+        return onlyReads ? ApplicationRole.reader(name, active) : ApplicationRole.writer(name);
+    }
+
+    /** Replacing somebody else's role or user would give their tokens this application's permissions. */
+    private void requireNameFree(ApplicationRole role, List<ApplicationRole> existing) {
+        for (ApplicationRole other : existing) {
+            if (other.name().equals(role.name())
+                    && other.application().filter(owner -> !owner.equals(name)).isPresent()) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "the role " + role.name() + " belongs to the application "
+                                + other.application().orElseThrow() + "; choose another name");
+            }
+        }
+        JsonNode roles = readIfAllowed("/v1/access/users/" + Endpoint.encode(role.user()))
+                .path("roles");
+        if (!roles.isEmpty() && roles.valueStream().map(JsonNode::asText).noneMatch(role.name()::equals)) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the user " + role.user() + " exists and has other roles; choose another name, or remove the user");
+        }
+    }
+
+    /** An administrator may be allowed to create users without being allowed to see them. */
+    private JsonNode readIfAllowed(String path) {
+        try {
+            return get(path).json();
+        } catch (CommandFailure refused) {
+            if (refused.status() != 403 && refused.status() != 404) {
+                throw refused;
+            }
+            return refused.problem();
+        }
+    }
+}

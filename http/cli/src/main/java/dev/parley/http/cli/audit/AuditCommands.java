@@ -1,0 +1,203 @@
+package dev.parley.http.cli.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.audit.AuditCheck;
+import dev.parley.http.audit.AuditCheck.Result;
+import dev.parley.http.audit.AuditCheck.Told;
+import dev.parley.http.audit.AuditRoot;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Times;
+import dev.parley.store.backup.LedgerSnapshot;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LedgerEntry;
+import dev.parley.store.data.Malformed;
+import dev.parley.store.view.Ledgers;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley audit}: reads and checks the audit logs of nodes. */
+public final class AuditCommands {
+    private AuditCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return CommandGroup.group("audit", "Reads and checks the audit logs of nodes.")
+                .addSubcommand("show", new Show(terminal))
+                .addSubcommand("verify", new Verify(terminal));
+    }
+
+    /** @throws CommandFailure when there is none */
+    private static List<Path> files(Path directory) {
+        try {
+            List<Path> files = Files.isDirectory(directory) ? AuditCheck.files(directory) : List.of();
+            if (files.isEmpty()) {
+                throw new CommandFailure(
+                        ExitCode.FAILED, "there is no audit.log in " + directory + "; nodes keep it in <data>/audit");
+            }
+            return files;
+        } catch (IOException unreadable) {
+            throw FileFailure.of(unreadable);
+        }
+    }
+
+    @Command(name = "show", description = "Prints who did what, a line for each request, by the audit logs of nodes.")
+    static final class Show extends PrintingCommand {
+        @Option(names = "--user", paramLabel = "<name>", description = "Only what this user did, or tried.")
+        String user = "";
+
+        @Parameters(
+                arity = "1..*",
+                paramLabel = "<directory>",
+                description = "<data>/audit of a node, or a copy of it.")
+        List<Path> directories = List.of();
+
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            Listing requests = Listing.lines(
+                    Show::line, "time", "node", "user", "address", "status", "method", "route", "objects");
+            for (Path directory : directories) {
+                for (Path file : files(directory)) {
+                    try (BufferedReader lines = Files.newBufferedReader(file)) {
+                        print(lines.lines().map(Show::read).filter(this::isWanted)::iterator, requests);
+                    } catch (UncheckedIOException unreadable) {
+                        throw unreadable.getCause() instanceof IOException cause ? FileFailure.of(cause) : unreadable;
+                    } catch (IOException unreadable) {
+                        throw FileFailure.of(unreadable);
+                    }
+                }
+            }
+        }
+
+        private static JsonNode read(String line) {
+            return Endpoint.readJson(line.getBytes(StandardCharsets.UTF_8));
+        }
+
+        private boolean isWanted(JsonNode line) {
+            return line.has("status")
+                    && (user.isEmpty() || user.equals(line.path("user").asText()));
+        }
+
+        private static String line(JsonNode line) {
+            String by = line.path("user").asText();
+            List<String> objects = new ArrayList<>();
+            line.path("objects").forEach(object -> objects.add(object.asText()));
+            return String.join(
+                    " ",
+                    line.path("time").asText(),
+                    line.path("node").asText(),
+                    by.isEmpty() ? "-" : by,
+                    line.path("address").asText(),
+                    line.path("status").asText(),
+                    line.path("method").asText(),
+                    line.path("route").asText(),
+                    String.join(", ", objects));
+        }
+    }
+
+    @Command(
+            name = "verify",
+            description = "Checks that nobody changed, removed or added a line in the audit log of a node, by what the"
+                    + " cluster's ledger " + Ledgers.AUDIT_ROOTS + " knows of it. Exit 1 when somebody did.")
+    static final class Verify extends AskingCommand {
+        @Option(
+                names = "--ledger",
+                paramLabel = "<file>",
+                description = "A snapshot of that ledger; then no node is asked.")
+        Optional<Path> ledger = Optional.empty();
+
+        @Parameters(paramLabel = "<directory>", description = "<data>/audit of the node, or a copy of it.")
+        Path directory = Path.of("");
+
+        Verify(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            List<Path> files = files(directory);
+            try {
+                String node = AuditCheck.node(files.getLast())
+                        .orElseThrow(() -> new CommandFailure(
+                                ExitCode.FAILED, "no line in " + files.getLast() + " is one that a node wrote"));
+                tell(node, AuditCheck.run(files, ledger.isPresent() ? saved(ledger.get(), node) : asked(node)));
+            } catch (IOException unreadable) {
+                throw FileFailure.of(unreadable);
+            }
+        }
+
+        private List<Told> asked(String node) {
+            List<Told> told = new ArrayList<>();
+            String path = "/v1/ledgers/" + Ledgers.AUDIT_ROOTS + "/entries?limit=1000&key=" + Endpoint.encode(node);
+            JsonNode page = get(path).json();
+            while (true) {
+                for (JsonNode item : page.path("items")) {
+                    AuditRoot.in(item.path("value").asText())
+                            .ifPresent(root ->
+                                    told.add(new Told(root, item.path("at").asText())));
+                }
+                if (!page.path("more").asBoolean()) {
+                    return told;
+                }
+                page = get(path + "&after=" + page.path("next").asLong()).json();
+            }
+        }
+
+        private static List<Told> saved(Path file, String node) throws IOException {
+            try {
+                List<Told> told = new ArrayList<>();
+                for (LedgerEntry entry : LedgerSnapshot.decode(Bytes.wrap(Files.readAllBytes(file)))) {
+                    if (entry.key().toString().equals(node)) {
+                        AuditRoot.in(entry.value().utf8())
+                                .ifPresent(root -> told.add(new Told(root, Times.format(entry.atMillis()))));
+                    }
+                }
+                return told;
+            } catch (Malformed damaged) {
+                throw new CommandFailure(ExitCode.FAILED, file + " cannot be used: " + damaged.getMessage());
+            }
+        }
+
+        private void tell(String node, Result result) {
+            ObjectNode json = Endpoint.JSON.createObjectNode().put("node", node);
+            json.put("from", result.from()).put("until", result.until());
+            json.put("lines", result.lines()).put("proven", result.proven());
+            result.findings().forEach(json.putArray("findings")::add);
+            boolean isSound = result.findings().isEmpty();
+            print(
+                    json,
+                    isSound
+                            ? "sound: " + result.lines() + " lines of " + node + " from " + result.from() + " to "
+                                    + result.until() + ", " + result.proven() + " of them proven by the ledger"
+                            : String.join(System.lineSeparator(), result.findings()));
+            if (!isSound) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "the audit log of " + node + " is not as it was written"
+                                + (result.until().isEmpty() ? "" : ", but for what is up to " + result.until()));
+            }
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.parley.http.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
+import dev.parley.http.cli.shared.output.ProgressLine;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.KeyFile;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.Durations;
+import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.ArchiveFile;
+import dev.parley.store.backup.ArchiveKey;
+import dev.parley.store.backup.continuous.BackupRefusal;
+import dev.parley.store.backup.continuous.BackupWriter;
+import dev.parley.store.storage.PrivateFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code parley backup}: the state of a running node as one file, which is there only when it is whole and verified. */
+@Command(
+        name = "backup",
+        description =
+                "Copies the state of a running node into one file, and verifies it. With --follow, keeps a continuous backup.")
+public final class BackupCommand extends AskingCommand {
+    @Option(names = "--out", paramLabel = "<file>", description = "Where to; must not exist.")
+    Path file = Path.of("");
+
+    @Option(
+            names = "--follow",
+            paramLabel = "<directory>",
+            description = "Instead of --out: keeps full backups and every later change there, until it is stopped.")
+    Path directory = Path.of("");
+
+    @Option(
+            names = "--keep",
+            paramLabel = "<duration>",
+            description = "With --follow: how far back a restore can go; 168h by default.")
+    String keep = "168h";
+
+    @Option(
+            names = "--full-every",
+            paramLabel = "<duration>",
+            description = "With --follow: the time between full backups; 24h by default.")
+    String fullEvery = "24h";
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Option(names = "--stale", description = "What this one node has, without asking the others.")
+    boolean stale;
+
+    @Mixin
+    KeyFile keyFile = new KeyFile();
+
+    public BackupCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        if (isGiven("--out") == isGiven("--follow")) {
+            throw new CommandFailure(ExitCode.USAGE, "give either --out <file> or --follow <directory>");
+        }
+        if (isGiven("--follow")) {
+            follow();
+        } else if (isGiven("--keep") || isGiven("--full-every")) {
+            throw new CommandFailure(ExitCode.USAGE, "--keep and --full-every need --follow");
+        } else {
+            backUp(file);
+        }
+    }
+
+    private boolean isGiven(String flag) {
+        return spec.commandLine().getParseResult().hasMatchedOption(flag);
+    }
+
+    private void follow() {
+        if (stale) {
+            throw new CommandFailure(ExitCode.USAGE, "--stale cannot be combined with --follow");
+        }
+        var schedule = new BackupFollower.Schedule(duration("--keep", keep), duration("--full-every", fullEvery));
+        List<NodeUrl> nodes = endpoint.nodes(terminal);
+        try (BackupWriter writer = BackupWriter.open(directory, key(), new SecureRandom())) {
+            new BackupFollower(
+                            terminal,
+                            nodes,
+                            directory,
+                            writer,
+                            schedule,
+                            NodeEnvironment.real().epochMillis())
+                    .run();
+        } catch (BackupRefusal refusal) {
+            throw new CommandFailure(ExitCode.FAILED, "cannot back up into " + directory + ": " + refusal.getMessage());
+        } catch (IOException failure) {
+            throw FileFailure.ofWrite(directory, failure);
+        }
+    }
+
+    private static Duration duration(String flag, String text) {
+        return Durations.parse(text)
+                .filter(duration -> duration.toSeconds() >= 1)
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.USAGE, flag + " must be a duration of 1s or more, such as 90m or 48h, was " + text));
+    }
+
+    private void backUp(Path out) {
+        if (Files.exists(out)) {
+            throw new CommandFailure(ExitCode.FAILED, out + " is there already; nothing was written");
+        }
+        FileFailure.requireDirectoryFor(out);
+        Optional<ArchiveKey> key = key();
+        Path partial = out.resolveSibling(out.getFileName() + ".partial");
+        try (var progress = new ProgressLine(terminal)) {
+            PrivateFiles.create(partial);
+            progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
+            try {
+                var headers = endpoint.download(
+                        terminal,
+                        "/v1/backup" + (stale ? "?consistency=stale" : ""),
+                        partial,
+                        BackupDownload.copy(key));
+                progress.reading("verifying", Files.size(partial));
+                keep(new ArchiveFile(partial, key), out);
+                progress.end();
+                tell(headers.firstValue("Parley-Revision").orElse("0"), out);
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        } catch (IOException failure) {
+            throw FileFailure.ofWrite(out, failure);
+        }
+    }
+
+    private Optional<ArchiveKey> key() {
+        try {
+            return keyFile.key();
+        } catch (StartFailure unusable) {
+            throw new CommandFailure(ExitCode.USAGE, unusable.getMessage());
+        }
+    }
+
+    private void keep(ArchiveFile archive, Path out) throws IOException {
+        BackupDownload.complete(archive);
+        Path partial = archive.path();
+        Files.move(partial, out, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel directory = FileChannel.open(out.toAbsolutePath().getParent())) {
+            directory.force(true);
+        }
+    }
+
+    private void tell(String revision, Path out) throws IOException {
+        long bytes = Files.size(out);
+        ObjectNode json = Endpoint.JSON.createObjectNode();
+        json.put("file", out.toString())
+                .put("revision", Long.parseLong(revision))
+                .put("bytes", bytes);
+        SecretKeyWarnings.ofCluster(this).forEach(warning -> warn(json, warning));
+        print(json, "backed up revision " + revision + ", " + bytes + " bytes, verified: " + out);
+    }
+}

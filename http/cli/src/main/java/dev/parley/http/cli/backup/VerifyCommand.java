@@ -1,0 +1,86 @@
+package dev.parley.http.cli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.output.ProgressLine;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.KeyFile;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.node.directory.OfflineMaintenance;
+import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.continuous.BackupDirectory;
+import dev.parley.store.backup.continuous.BackupRefusal;
+import dev.parley.store.storage.StoreFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley verify}: whether every byte on disk is the one that was written. */
+@Command(
+        name = "verify",
+        description =
+                "Verifies a backup, a continuous backup, or the data directory of a node that does not run. Reads every byte and"
+                        + " compares every hash. Exit 1 when one does not fit.")
+public final class VerifyCommand extends PrintingCommand {
+    @Parameters(paramLabel = "<directory|archive>")
+    Path path = Path.of("");
+
+    @Mixin
+    KeyFile key = new KeyFile();
+
+    public VerifyCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    private OfflineMaintenance.Verified verified() throws IOException {
+        if (BackupDirectory.isAt(path)) {
+            try {
+                BackupDirectory backup = BackupDirectory.open(path, key.key());
+                return new OfflineMaintenance.Verified(backup.describe(), backup.verify());
+            } catch (BackupRefusal | StoreFailure refusal) {
+                throw new CommandFailure(ExitCode.FAILED, "cannot verify " + path + ": " + refusal.getMessage());
+            }
+        }
+        try (var progress = new ProgressLine(terminal)) {
+            progress.reading("verifying", path.toFile().isFile() ? path.toFile().length() : 0);
+            return OfflineMaintenance.verify(key.of(path));
+        }
+    }
+
+    @Override
+    public void run() {
+        if (!Files.exists(path)) {
+            throw new CommandFailure(ExitCode.FAILED, "there is no " + path);
+        }
+        try {
+            var verified = verified();
+            boolean isSound = verified.findings().isEmpty();
+            ObjectNode json =
+                    Endpoint.JSON.createObjectNode().put("sound", isSound).put("what", verified.what());
+            verified.findings().forEach(json.putArray("findings")::add);
+            print(
+                    json,
+                    isSound
+                            ? "sound: " + verified.what()
+                            : "damaged: " + String.join(System.lineSeparator() + "damaged: ", verified.findings()));
+            if (!isSound) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        path + " is damaged in "
+                                + (verified.findings().size() == 1
+                                        ? "one place"
+                                        : verified.findings().size() + " places"));
+            }
+        } catch (IOException failure) {
+            throw FileFailure.of(failure);
+        } catch (StartFailure failure) {
+            throw new CommandFailure(ExitCode.FAILED, failure.getMessage());
+        }
+    }
+}

@@ -1,0 +1,311 @@
+package dev.parley.http.cli.bench;
+
+import dev.parley.coordination.outgoing.UrlHost;
+import dev.parley.http.cli.bench.load.Bench;
+import dev.parley.http.cli.bench.load.BenchAccess;
+import dev.parley.http.cli.bench.load.BenchPlan;
+import dev.parley.http.cli.bench.load.BenchPlan.Protocol;
+import dev.parley.http.cli.bench.load.BenchPlan.Workload;
+import dev.parley.http.cli.bench.load.BenchReport;
+import dev.parley.http.cli.bench.load.ChatBench;
+import dev.parley.http.cli.bench.load.WatchBench;
+import dev.parley.http.cli.bench.load.WatchRun;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeUrl;
+import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.output.ProgressLine;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.node.config.Units;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code parley bench}: load on a running store, and how fast it answers. */
+@Command(
+        name = "bench",
+        description = "Puts load on a running store and prints rate and latency. Each client is a closed loop on a"
+                + " connection of its own.")
+public final class BenchCommand extends PrintingCommand {
+    private static final Duration FILL_WITHIN = Duration.ofMinutes(10);
+    private static final int FILL_CONNECTIONS = 64;
+
+    @Option(
+            names = "--target",
+            split = ",",
+            paramLabel = "<url>",
+            description = "One or more, with commas; else PARLEY_ENDPOINT, else " + NodeUrl.DEFAULT + ".")
+    private List<String> targets = List.of(NodeUrl.DEFAULT);
+
+    @Option(
+            names = "--workload",
+            paramLabel = "<name>",
+            description =
+                    "put, get, get-stale, mixed, bulk; lock: acquired and released; events: how many reach clients"
+                            + " that watch what 8 others put; watch: streams of one prefix, and how long events take;"
+                            + " watch-idle: streams of keys nobody writes, held for the duration; chat: people in one"
+                            + " room, and how long messages take; kubernetes: the calls of an API server, by gRPC, on 10000"
+                            + " pods unless --keys is given. It compacts the history of the whole store; fleet: how long a change"
+                            + " of the configuration takes to reach the last of --clients that wait for it.")
+    private String workload = "put";
+
+    @Option(
+            names = "--protocol",
+            paramLabel = "<name>",
+            description = "parley, etcd for etcd's HTTP gateway, or grpc for etcd's gRPC, which Parley has, too.")
+    private String protocol = "parley";
+
+    @Option(names = "--clients", paramLabel = "<count>", description = "Default: ${DEFAULT-VALUE}")
+    private int clients = 64;
+
+    @Option(names = "--duration", paramLabel = "<duration>", description = "Default: ${DEFAULT-VALUE}")
+    private String duration = "10s";
+
+    @Option(
+            names = "--warmup",
+            paramLabel = "<duration>",
+            description = "Load before it, not measured. Default: ${DEFAULT-VALUE}")
+    private String warmup = "2s";
+
+    @Option(names = "--keys", paramLabel = "<count>", description = "Drawn at random. Default: ${DEFAULT-VALUE}")
+    private int keys = 100_000;
+
+    @Option(names = "--value-bytes", paramLabel = "<count>", description = "Default: ${DEFAULT-VALUE}")
+    private int valueBytes = 128;
+
+    @Option(names = "--read-percent", paramLabel = "<0-100>", description = "Of mixed. Default: ${DEFAULT-VALUE}")
+    private int readPercent = 50;
+
+    @Option(
+            names = "--bulk-lines",
+            paramLabel = "<count>",
+            description = "Lines of one bulk request; for etcd, puts of one transaction, at most 128. Default:"
+                    + " ${DEFAULT-VALUE}")
+    private int bulkLines = 10_000;
+
+    @Option(names = "--threads", paramLabel = "<count>", description = "Of the generator. Default: ${DEFAULT-VALUE}")
+    private int threads = 1;
+
+    @Option(names = "--seed", paramLabel = "<number>", description = "Of keys and values. Default: ${DEFAULT-VALUE}")
+    private long seed = 1;
+
+    @Option(names = "--watchers", paramLabel = "<count>", description = "Of watch. Default: ${DEFAULT-VALUE}")
+    private int watchers = 100;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "<count>",
+            description = "Writes a second of watch, messages a second of chat. Default: ${DEFAULT-VALUE}")
+    private int rate = 20;
+
+    @Option(names = "--mute", paramLabel = "<count>", description = "Others in the room of chat, who never read.")
+    private int mute;
+
+    @Option(names = "--no-fill", description = "The keys are there already; else a reading workload first writes each.")
+    private boolean noFill;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    private BenchCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new BenchCommand(terminal)).addSubcommand("compare", new CompareCommand(terminal));
+    }
+
+    @Override
+    public void run() {
+        String chosen = terminal.environment().getOrDefault(Endpoint.VARIABLE, "");
+        if (!chosen.isEmpty() && !isGiven("--target")) {
+            targets = List.of(chosen.split(","));
+        }
+        if (workload.startsWith("watch")) {
+            watch();
+            return;
+        }
+        if (workload.equals("chat")) {
+            chat();
+            return;
+        }
+        BenchPlan plan = plan();
+        if (plan.workload().reads() && !noFill) {
+            var fill = run(
+                    "writing " + plan.keys() + " keys",
+                    Duration.ZERO,
+                    plan.with(Workload.FILL, FILL_CONNECTIONS, FILL_WITHIN));
+            if (fill.operations() < plan.keys()) {
+                throw new CommandFailure(
+                        ExitCode.UNAVAILABLE,
+                        "only " + fill.operations() + " of " + plan.keys() + " keys could be written: "
+                                + fill.failures());
+            }
+        }
+        var report = run("measuring", plan.warmup().plus(plan.duration()), plan);
+        terminal.out().println(form.isJson() ? report.json() : report.text());
+        if (report.operations() == 0) {
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "no request succeeded: " + report.failures());
+        }
+        if (plan.workload() == Workload.KUBERNETES && !report.failures().isEmpty()) {
+            throw new CommandFailure(ExitCode.FAILED, "some calls or watches failed: " + report.failures());
+        }
+    }
+
+    private BenchReport run(String doing, Duration time, BenchPlan plan) {
+        try (var progress = new ProgressLine(terminal)) {
+            progress.time(doing, time);
+            return Bench.run(plan, seed, System::nanoTime);
+        } catch (UncheckedIOException broken) {
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "the load cannot run: " + broken.getMessage());
+        }
+    }
+
+    private boolean isGiven(String flag) {
+        return spec.commandLine().getParseResult().hasMatchedOption(flag);
+    }
+
+    private void watch() {
+        boolean idle = workload.equals("watch-idle");
+        if (!idle && !workload.equals("watch")) {
+            throw wrong("--workload must be watch or watch-idle, was " + workload);
+        }
+        var plan = new WatchBench.Plan(
+                targets.stream().map(this::address).toList(),
+                within("--watchers", watchers, 1, 60_000),
+                idle,
+                idle ? 0 : within("--rate", rate, 1, 10_000),
+                length("--duration", duration),
+                plainAccess());
+        var report = WatchRun.run(plan, System::nanoTime, () -> terminal.out().println("watching"));
+        terminal.out().println(report.text());
+        if (!report.isComplete()) {
+            throw new CommandFailure(ExitCode.FAILED, "not every event came to every watcher once");
+        }
+    }
+
+    private void chat() {
+        var report = ChatBench.run(
+                new ChatBench.Plan(
+                        targets.stream().map(this::address).toList(),
+                        within("--clients", clients, 2, 10_000),
+                        within("--mute", mute, 0, 100),
+                        within("--rate", rate, 1, 10_000),
+                        length("--warmup", warmup),
+                        length("--duration", duration),
+                        plainAccess()),
+                System::nanoTime);
+        terminal.out().println(report.text());
+        if (!report.isComplete()) {
+            throw new CommandFailure(ExitCode.FAILED, "not every message came to everybody once");
+        }
+    }
+
+    private BenchPlan plan() {
+        boolean isKubernetes = workload.equals("kubernetes");
+        if (isKubernetes) {
+            protocol = isGiven("--protocol") ? protocol : "grpc";
+            keys = within("--keys", isGiven("--keys") ? keys : Workload.KUBERNETES_PODS, 1, 1_000_000);
+        }
+        Protocol spoken = EnumFlag.parse(spec, "--protocol", protocol, Protocol.values());
+        Workload work = EnumFlag.parse(
+                spec,
+                "--workload",
+                workload,
+                Arrays.stream(Workload.values())
+                        .filter(each -> each != Workload.FILL)
+                        .toArray(Workload[]::new));
+        if (!spoken.knows(work)) {
+            String able = Arrays.stream(Protocol.values())
+                    .filter(each -> each.knows(work))
+                    .map(EnumFlag::name)
+                    .collect(Collectors.joining(" or "));
+            throw wrong("--workload " + workload + " cannot be done with --protocol " + protocol + "; use " + able);
+        }
+        return new BenchPlan(
+                targets.stream().map(this::address).toList(),
+                spoken,
+                work,
+                within("--clients", clients, 1, 20_000),
+                length("--duration", duration),
+                length("--warmup", warmup),
+                within("--keys", keys, 1, 999_999_999),
+                within("--value-bytes", valueBytes, 0, 1_000_000),
+                within("--read-percent", readPercent, 0, 100),
+                within("--bulk-lines", bulkLines, 1, 100_000_000),
+                within("--threads", threads, 1, 64),
+                spoken == Protocol.GRPC || work == Workload.EVENTS || work == Workload.FLEET
+                        ? plainAccess()
+                        : access());
+    }
+
+    /** As the other commands get in: by the certificates and the token that the environment names. */
+    private BenchAccess access() {
+        List<NodeUrl> nodes =
+                targets.stream().flatMap(url -> NodeUrl.parse(url).stream()).toList();
+        String header = Endpoint.credentials(terminal.environment(), nodes).entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
+                .collect(Collectors.joining());
+        long secure = targets.stream()
+                .filter(url -> url.regionMatches(true, 0, "https:", 0, 6))
+                .count();
+        if (secure > 0 && secure < targets.size()) {
+            throw wrong("--target must be http:// or https:// for all nodes");
+        }
+        return new BenchAccess(
+                header, secure == 0 ? Optional.empty() : Optional.of(Endpoint.trusted(terminal.environment())));
+    }
+
+    private BenchAccess plainAccess() {
+        BenchAccess access = access();
+        boolean grpc = protocol.equals("grpc");
+        if (access.tls().isPresent() || grpc && !access.header().isEmpty()) {
+            throw wrong(
+                    grpc
+                            ? "--protocol grpc speaks no TLS and sends no token"
+                            : "--workload " + workload
+                                    + " speaks no TLS; put, get, get-stale, mixed, bulk and lock do");
+        }
+        return access;
+    }
+
+    private int within(String flag, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw wrong(flag + " must be from " + min + " to " + max + ", was " + value);
+        }
+        return value;
+    }
+
+    private Duration length(String flag, String text) {
+        return Units.duration(text)
+                .orElseThrow(() -> wrong(flag + " must be a whole number and a unit, such as 10s, was " + text));
+    }
+
+    private InetSocketAddress address(String url) {
+        URI uri = NodeUrl.parse(url)
+                .map(NodeUrl::uri)
+                .orElseThrow(() -> wrong("--target must be a URL such as " + NodeUrl.DEFAULT + ", was " + url));
+        UrlHost host = UrlHost.of(uri).orElseThrow();
+        var address = new InetSocketAddress(host.name(), host.port());
+        if (address.isUnresolved()) {
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "no host is known by the name in " + url);
+        }
+        return address;
+    }
+
+    private ParameterException wrong(String sentence) {
+        return new ParameterException(spec.commandLine(), sentence);
+    }
+}

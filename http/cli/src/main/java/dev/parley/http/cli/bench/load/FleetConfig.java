@@ -1,0 +1,130 @@
+package dev.parley.http.cli.bench.load;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.Endpoint;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Changes the configuration that a {@link PollingFleet} follows: two layers of 50 entries each, about 4 kB in a response. */
+final class FleetConfig implements AutoCloseable {
+    static final String APPLICATION = "bench-fleet";
+    static final String PROFILE = "prod";
+
+    private static final String LAYER = APPLICATION + "/" + PROFILE + "/";
+    private static final int ENTRIES_PER_LAYER = 50;
+
+    /** Sorts last in the last layer, so a client finds the version at the end of a response. */
+    private static final String VERSION_PATH = LAYER + "version";
+
+    private static final List<String> OTHER_PATHS = Stream.of(APPLICATION + "/_base/base", LAYER + "setting")
+            .flatMap(stem -> IntStream.range(0, ENTRIES_PER_LAYER).mapToObj(number -> stem + number))
+            .toList();
+
+    private static final String RELEASES = "/v1/config-releases";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final InetSocketAddress node;
+    private final BenchAccess access;
+
+    /** Requests are sent one after the other, so that they need only one connection. */
+    private CompletableFuture<?> lastRequest = CompletableFuture.completedFuture("");
+
+    FleetConfig(InetSocketAddress node, BenchAccess access) {
+        this.node = node;
+        this.access = access;
+    }
+
+    void create(String version) throws IOException {
+        ObjectNode release = changeTo(version);
+        for (String path : OTHER_PATHS) {
+            release.withArray("changes").addObject().put("path", path).put("value", "the value of a setting");
+        }
+        post(RELEASES, release);
+        await();
+    }
+
+    void change(String version) {
+        post(RELEASES, changeTo(version));
+    }
+
+    void startRollout(String version) {
+        ObjectNode rollout = changeTo(version);
+        rollout.putArray("stages").addObject().put("percent", 100).put("for", "5m");
+        post("/v1/config-rollouts", rollout);
+    }
+
+    CompletableFuture<?> reject(String client, long revision) {
+        post(
+                "/v1/config-acks",
+                Endpoint.JSON
+                        .createObjectNode()
+                        .put("client", client)
+                        .put("prefix", LAYER)
+                        .put("revision", revision)
+                        .put("status", "rejected")
+                        .put("reason", "parley bench rejects every roll-out"));
+        return lastRequest;
+    }
+
+    void delete() throws IOException {
+        ObjectNode release = Endpoint.JSON.createObjectNode();
+        ArrayNode changes = release.putArray("changes");
+        Stream.concat(OTHER_PATHS.stream(), Stream.of(VERSION_PATH))
+                .forEach(path -> changes.addObject().put("path", path).put("delete", true));
+        post(RELEASES, release);
+        await();
+    }
+
+    private static ObjectNode changeTo(String version) {
+        ObjectNode body = Endpoint.JSON.createObjectNode();
+        body.putArray("changes").addObject().put("path", VERSION_PATH).put("value", version);
+        return body;
+    }
+
+    private void post(String path, ObjectNode body) {
+        var request = HttpRequest.newBuilder(URI.create("http://" + node.getHostString() + ":" + node.getPort() + path))
+                .timeout(TIMEOUT)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+        access.addTo(request);
+        lastRequest = lastRequest
+                .thenCompose(previous -> http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()))
+                .thenAccept(response -> {
+                    if (response.statusCode() / 100 != 2) {
+                        throw new CompletionException(new IOException(path + " was refused: " + response.body()));
+                    }
+                });
+    }
+
+    void requireNoFailure() throws IOException {
+        if (lastRequest.isDone()) {
+            await();
+        }
+    }
+
+    private void await() throws IOException {
+        try {
+            lastRequest.join();
+        } catch (CompletionException failure) {
+            throw new IOException("the configuration cannot be changed: " + failure.getCause(), failure);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

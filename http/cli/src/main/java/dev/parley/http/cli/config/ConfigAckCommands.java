@@ -1,0 +1,101 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config acks} and {@code ack}: who runs which revision of the configuration. */
+final class ConfigAckCommands {
+    private ConfigAckCommands() {}
+
+    @Command(name = "acks", description = "Prints which revision each client says it runs below a prefix, a line each.")
+    static final class List extends AskingCommand {
+        @Option(
+                names = "--client",
+                converter = OneLine.class,
+                paramLabel = "<name>",
+                description = "Only what this one said.")
+        String client = "";
+
+        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+        String prefix = "";
+
+        List(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String path = "/v1/config-acks?limit=1000&prefix=" + Endpoint.encode(prefix)
+                    + (client.isEmpty() ? "" : "&client=" + Endpoint.encode(client));
+            Listing acks = Listing.table(List::line, "client", "prefix", "path", "revision", "status", "at", "reason");
+            String after = "";
+            while (true) {
+                JsonNode page = get(path + after).json();
+                print(page.path("items"), acks);
+                if (!page.path("more").asBoolean()) {
+                    return;
+                }
+                after = "&after=" + Endpoint.encode(page.path("next").asText());
+            }
+        }
+
+        private static String line(JsonNode item) {
+            String where = item.has("path")
+                    ? item.path("path").asText()
+                    : item.path("prefix").asText() + "*";
+            String reason = item.path("reason").asText();
+            return item.path("client").asText() + "  " + where + "  " + item.path("revision") + "  "
+                    + item.path("status").asText() + (reason.isEmpty() ? "" : ": " + reason) + "  "
+                    + item.path("at").asText();
+        }
+    }
+
+    @Command(
+            name = "ack",
+            description = "Says for a client which revision it runs of a path, or of all below one that ends with /, or"
+                    + " that it refused it.")
+    static final class Report extends AskingCommand {
+        @Option(
+                names = "--rejected",
+                converter = FreeText.class,
+                paramLabel = "<reason>",
+                description = "It does not run it, and why.")
+        String rejected = "";
+
+        @Parameters(index = "0", paramLabel = "<client>")
+        String client = "";
+
+        @Parameters(index = "1", paramLabel = "<path>")
+        String path = "";
+
+        @Parameters(index = "2", paramLabel = "<revision>")
+        long revision;
+
+        Report(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            ObjectNode body = Endpoint.JSON
+                    .createObjectNode()
+                    .put("client", client)
+                    .put(ConfigCommands.scope(path), path)
+                    .put("revision", revision)
+                    .put("status", rejected.isEmpty() ? "applied" : "rejected");
+            if (!rejected.isEmpty()) {
+                body.put("reason", rejected);
+            }
+            post("/v1/config-acks", body);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ReadableListing;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config list}: which entries there are. */
+@Command(
+        name = "list",
+        aliases = "ls",
+        description = "Lists the paths of all entries, one a line, in order; with --output, also their values.")
+final class ConfigListCommand extends AskingCommand {
+    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+    String prefix = "";
+
+    ConfigListCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        NodeAnswer answer = ReadableListing.get(endpoint, terminal, form, "/v1/config?as=flat", prefix, "");
+        if (form.isJson()) {
+            terminal.out().println(answer.text());
+            return;
+        }
+        List<JsonNode> entries = new ArrayList<>();
+        answer.json()
+                .properties()
+                .forEach(entry -> entries.add(Endpoint.JSON
+                        .createObjectNode()
+                        .put("path", entry.getKey())
+                        .set("value", entry.getValue())));
+        print(entries, Listing.lines(entry -> entry.path("path").asText(), "path", "value"));
+    }
+}

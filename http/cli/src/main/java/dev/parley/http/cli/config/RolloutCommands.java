@@ -1,0 +1,273 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.config.protection.ReviewText;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.EmergencyOption;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.UnsealOption;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley config rollout}: changes that reach the clients in stages. */
+final class RolloutCommands {
+    private static final String URL = "/v1/config-rollouts";
+    private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+
+    private RolloutCommands() {}
+
+    static CommandLine rollout(Terminal terminal) {
+        return new CommandLine(new Group())
+                .addSubcommand("start", new Start(terminal))
+                .addSubcommand("list", new Rollouts(terminal))
+                .addSubcommand("show", new Show(terminal))
+                .addSubcommand("watch", new Watch(terminal))
+                .addSubcommand(
+                        "pause",
+                        CommandGroup.described(
+                                new Steer(terminal, "pause"), "Keeps a roll-out at its stage until it is continued."))
+                .addSubcommand(
+                        "continue",
+                        CommandGroup.described(new Advance(terminal, "continue"), "Lets a roll-out that pauses go on."))
+                .addSubcommand(
+                        "finish",
+                        CommandGroup.described(
+                                new Advance(terminal, "finish"),
+                                "Ends a roll-out at once: every client gets the new value."))
+                .addSubcommand(
+                        "abort",
+                        CommandGroup.described(
+                                new Steer(terminal, "abort"),
+                                "Ends a roll-out: every client gets its former value again."));
+    }
+
+    @Command(
+            name = "rollout",
+            description = "Gives a change to some clients first, and takes it back when they reject it.",
+            synopsisSubcommandLabel = "COMMAND")
+    static final class Group implements Runnable {
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        @Override
+        public void run() {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "a command is missing: start, list, show, watch, pause, continue, finish or abort");
+        }
+    }
+
+    /** What a person reads of it at a glance. */
+    private static String line(JsonNode rollout, boolean withTime) {
+        JsonNode clients = rollout.path("clients");
+        String left = rollout.path("stage_left").asText();
+        String reason = rollout.path("reason").asText();
+        StringBuilder paths = new StringBuilder();
+        rollout.path("paths").forEach(path -> paths.append(' ').append(path.asText()));
+        return rollout.path("id").asText() + "  " + rollout.path("state").asText() + "  stage "
+                + rollout.path("stage") + "/" + rollout.path("stages").size()
+                + (withTime && !left.isEmpty() ? ", " + left + " left" : "") + "  read " + clients.path("read")
+                + ", applied " + clients.path("applied") + ", rejected " + clients.path("rejected") + ", silent "
+                + clients.path("silent") + countIfAny(clients, "left") + countIfAny(clients, "vanished") + " " + paths
+                + (reason.isEmpty() ? "" : "  (" + reason + ")");
+    }
+
+    private static String countIfAny(JsonNode clients, String status) {
+        return clients.path(status).asLong() == 0 ? "" : ", " + status + " " + clients.path(status);
+    }
+
+    @Command(name = "start", description = "Begins to roll out a JSON value of a path and prints the id.")
+    static final class Start extends AskingCommand {
+        @Mixin
+        ChangeOptions change = new ChangeOptions("0");
+
+        @Mixin
+        UnsealOption unseal = new UnsealOption();
+
+        @Option(
+                names = "--comment",
+                converter = FreeText.class,
+                paramLabel = "<text>",
+                description = "Kept in the history.")
+        String comment = "";
+
+        @Parameters(index = "0", paramLabel = "<path>")
+        String path = "";
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "Without it: standard input.")
+        String json = "";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        Start(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            if (!change.isStaged()) {
+                throw new ParameterException(spec.commandLine(), "Missing required option: '--stage=<who:time>'");
+            }
+            ObjectNode body = change.body(Endpoint.JSON.createObjectNode(), comment);
+            body.putArray("changes").add(ChangeOptions.entry(path, content(spec, 1, json)));
+            change.printResult(
+                    this, unseal.send(change.url(), attempt -> change.send(attempt, url -> post(url, body))));
+        }
+    }
+
+    @Command(name = "list", aliases = "ls", description = "Prints the roll-outs, newest first, a line each.")
+    static final class Rollouts extends AskingCommand {
+        Rollouts(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            Listing rollouts = Listing.table(
+                    item -> line(item, true),
+                    "id",
+                    "state",
+                    "stage",
+                    "stage_left",
+                    "clients.read",
+                    "clients.applied",
+                    "clients.rejected",
+                    "clients.silent",
+                    "paths",
+                    "reason");
+            print(get(URL).json().path("items"), rollouts);
+        }
+    }
+
+    @Command(name = "show", description = "Prints a roll-out, and what each client says that read the new value.")
+    static final class Show extends AskingCommand {
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            var answer = get(URL + "/" + Endpoint.encodeName(id) + "?limit=1000");
+            StringBuilder text = new StringBuilder(line(answer.json(), true));
+            ReviewText.authorization(answer.json())
+                    .ifPresent(words -> text.append("\n  ").append(words));
+            if (answer.json().has("healthy")) {
+                text.append("\n  health query ")
+                        .append(answer.json().path("healthy").asText())
+                        .append("  ");
+                JsonNode health = answer.json().path("health");
+                text.append(health.path("status").asText())
+                        .append(
+                                health.has("reason")
+                                        ? ": " + health.path("reason").asText()
+                                        : "");
+            }
+            for (JsonNode report : answer.json().path("reports")) {
+                text.append("\n  ").append(report.path("client").asText()).append("  ");
+                text.append(report.path("status").asText());
+            }
+            print(answer, text.toString());
+        }
+    }
+
+    @Command(name = "watch", description = "Prints how a roll-out goes on until it ends; fails when it was taken back.")
+    static final class Watch extends AskingCommand {
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Watch(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String shown = "";
+            while (true) {
+                var answer = get(URL + "/" + Endpoint.encodeName(id));
+                JsonNode rollout = answer.json();
+                String line = line(rollout, false);
+                if (!line.equals(shown)) {
+                    print(answer, line);
+                    terminal.out().flush();
+                    shown = line;
+                }
+                switch (rollout.path("state").asText()) {
+                    case "running", "paused" -> LockSupport.parkNanos(LOOK_EVERY.toNanos());
+                    case "finished" -> {
+                        return;
+                    }
+                    default -> throw new CommandFailure(ExitCode.FAILED, "the change was taken back");
+                }
+            }
+        }
+    }
+
+    @Command
+    static class Steer extends AskingCommand {
+        private final String wish;
+
+        @Option(
+                names = "--comment",
+                converter = FreeText.class,
+                paramLabel = "<text>",
+                description = "Why; kept in the history.")
+        String comment = "";
+
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Steer(Terminal terminal, String wish) {
+            super(terminal);
+            this.wish = wish;
+        }
+
+        @Override
+        public void run() {
+            String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
+            var answer = send(URL + "/" + Endpoint.encodeName(id) + ":" + wish + query);
+            print(answer, line(answer.json(), true));
+        }
+
+        NodeAnswer send(String url) {
+            return ask("POST", url, new byte[0], Map.of());
+        }
+    }
+
+    /** Continuing and finishing give the value to more clients, so a protection or a freeze can refuse them. */
+    @Command
+    static final class Advance extends Steer {
+        @Mixin
+        EmergencyOption emergency = new EmergencyOption();
+
+        Advance(Terminal terminal, String wish) {
+            super(terminal, wish);
+        }
+
+        @Override
+        NodeAnswer send(String url) {
+            return emergency.send(url, super::send);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code parley config apply}. */
+@Command(
+        name = "apply",
+        description = "Stores configuration files as one release and prints its revision; with --stage, starts one"
+                + " roll-out and prints its id.")
+public final class ApplyCommand extends FilesCommand {
+    @Mixin
+    ChangeOptions change = new ChangeOptions();
+
+    @Option(
+            names = "--if-revision",
+            paramLabel = "<revision>",
+            description = "Only if the layers have not changed since this revision, which plan printed.")
+    Optional<Long> ifRevision = Optional.empty();
+
+    @Option(
+            names = "--comment",
+            converter = FreeText.class,
+            paramLabel = "<text>",
+            description = "Kept in the history.")
+    String comment = "";
+
+    public ApplyCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        boolean isDeferred = change.isDeferred();
+        FilePlan plan = plan();
+        long since = ifRevision.orElse(plan.revision());
+        if (since > plan.revision()) {
+            throw usage("--if-revision " + since + " is above the newest revision, " + plan.revision());
+        }
+        PlanReport.leftovers(plan).forEach(this::note);
+        if (!plan.hasChanges()) {
+            printUnchanged(plan, isDeferred);
+            return;
+        }
+        dryRun(plan, since);
+        ObjectNode body = change.body(plan.release(since), comment);
+        ObjectNode result = (ObjectNode)
+                change.send(change.url(), url -> send(url, body, plan)).json();
+        print(withPlan(result, plan), change.result(result));
+        change.noteNextStep(this, result);
+    }
+
+    /** In place of the id of a roll-out or review nothing is printed, because a script would mistake a revision for an id. */
+    private void printUnchanged(FilePlan plan, boolean isDeferred) {
+        note("nothing differs from revision " + plan.revision());
+        if (!isDeferred || form.isJson()) {
+            ObjectNode result = JsonNodeFactory.instance.objectNode();
+            result.putArray("paths");
+            print(withPlan(result.put("revision", plan.revision()), plan), Long.toString(plan.revision()));
+        }
+    }
+
+    private ObjectNode withPlan(ObjectNode result, FilePlan plan) {
+        return form.isJson() ? result.set("plan", json(plan)) : result;
+    }
+}

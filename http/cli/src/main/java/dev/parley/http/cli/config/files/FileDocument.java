@@ -1,0 +1,113 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.cli.config.files.format.Diagnostics;
+import dev.parley.store.data.TextEncoding;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The values of one document of a file. */
+record FileDocument(ConfigFile file, List<FileValue> values) {
+    /** Every path repeats the keys above it, so a small file with long keys could otherwise fill the heap. */
+    private static final int PATH_CHARS_MAX = 16 << 20;
+
+    static List<FileDocument> allOf(ConfigFile file, Diagnostics diagnostics) {
+        List<FileDocument> documents = new ArrayList<>();
+        Flattener flattener = new Flattener(file, diagnostics);
+        for (ObjectNode parsed : file.format().parse(file.content(), file.expandsVariables(), diagnostics)) {
+            List<FileValue> values = new ArrayList<>();
+            flattener.addMembers("", parsed, values);
+            documents.add(new FileDocument(file, values));
+        }
+        return documents;
+    }
+
+    /** The values of one of Spring's own settings, which may also be spelled {@code onProfile} or {@code on_profile}. */
+    List<FileValue> valuesOf(String setting) {
+        String wanted = relaxed(setting);
+        return values.stream()
+                .filter(value -> value.path().regionMatches(true, 0, "spring", 0, "spring".length()))
+                .filter(value -> relaxed(EntryPaths.setting(value.path())).equals(wanted))
+                .toList();
+    }
+
+    /** The elements of a setting that Spring reads as a list, whether it is written as a list or with commas. */
+    List<String> listOf(String setting) {
+        return valuesOf(setting).stream()
+                .map(FileValue::value)
+                .flatMap(value -> value.isArray() && !value.isEmpty() ? value.valueStream() : Stream.of(value))
+                .map(element -> element.isNull() ? "" : element.asText())
+                .flatMap(text -> Arrays.stream(text.split(",", -1)))
+                .map(String::strip)
+                .toList();
+    }
+
+    FileDocument without(String setting) {
+        Set<String> paths = valuesOf(setting).stream().map(FileValue::path).collect(Collectors.toSet());
+        return new FileDocument(
+                file,
+                values.stream().filter(value -> !paths.contains(value.path())).toList());
+    }
+
+    FileDocument with(String path, String text) {
+        return new FileDocument(
+                file,
+                Stream.concat(values.stream(), Stream.of(new FileValue(path, TextNode.valueOf(text), file)))
+                        .toList());
+    }
+
+    private static String relaxed(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+    }
+
+    /** Turns nesting into slashes. */
+    private static final class Flattener {
+        private final ConfigFile file;
+        private final Diagnostics diagnostics;
+        private long pathChars;
+
+        Flattener(ConfigFile file, Diagnostics diagnostics) {
+            this.file = file;
+            this.diagnostics = diagnostics;
+        }
+
+        void addMembers(String prefix, JsonNode object, List<FileValue> into) {
+            for (Map.Entry<String, JsonNode> member : object.properties()) {
+                String path = prefix + PropertyNames.escape(member.getKey());
+                pathChars += path.length();
+                if (pathChars > PATH_CHARS_MAX) {
+                    throw diagnostics.error("its paths have more than " + PATH_CHARS_MAX + " characters in total");
+                }
+                if (member.getValue().isObject() && !member.getValue().isEmpty()) {
+                    addMembers(path + "/", member.getValue(), into);
+                } else {
+                    check(path, member.getValue().toString());
+                    into.add(new FileValue(path, member.getValue(), file));
+                }
+            }
+        }
+
+        private void check(String path, String json) {
+            if (!TextEncoding.isWellFormed(path) || !TextEncoding.isWellFormed(json)) {
+                throw diagnostics.error(path + " contains half of a surrogate pair, which is not a Unicode character");
+            }
+            if (json.contains("\"ENC[AES256_GCM,")) {
+                diagnostics.warn(
+                        "the file is encrypted with sops, and Parley does not decrypt it; pipe it through sops -d");
+            }
+            if (json.contains("\"{cipher}")) {
+                diagnostics.warn(path + " is encrypted for Spring Cloud Config, and Parley serves it without decrypting"
+                        + " it; replace it with the output of parley config seal");
+            }
+        }
+    }
+}

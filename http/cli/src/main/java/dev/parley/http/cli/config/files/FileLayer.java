@@ -1,0 +1,163 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import dev.parley.http.appconfig.LineForms;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.cli.config.files.format.FileFormat;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** What the files define below one prefix. A later document replaces the settings of an earlier one. */
+public final class FileLayer {
+    private final String prefix;
+    private final Set<String> files = new LinkedHashSet<>();
+
+    /** For each {@linkplain EntryPaths#setting setting}, its values by path. The settings of later documents come later. */
+    private final Map<String, Map<String, FileValue>> settings = new LinkedHashMap<>();
+
+    FileLayer(String prefix) {
+        this.prefix = prefix;
+    }
+
+    public String prefix() {
+        return prefix;
+    }
+
+    /** The values by their path relative to the prefix. */
+    public Map<String, JsonNode> entries() {
+        return Maps.transformValues(values(), FileValue::value);
+    }
+
+    /** The names of the files that contribute, weakest first. */
+    List<String> files() {
+        return List.copyOf(files);
+    }
+
+    /** The files, for messages. */
+    String origin() {
+        return files.isEmpty() ? "(no file)" : String.join(", ", files);
+    }
+
+    void remove(String setting) {
+        settings.remove(setting);
+    }
+
+    Set<String> settingNames() {
+        return settings.keySet();
+    }
+
+    boolean isEmpty() {
+        return settings.isEmpty();
+    }
+
+    void add(ConfigFile file, List<FileValue> document) {
+        files.add(file.name());
+        Map<String, Map<String, FileValue>> added = new HashMap<>();
+        for (FileValue value : document) {
+            added.computeIfAbsent(EntryPaths.setting(value.path()), absent -> new LinkedHashMap<>())
+                    .put(value.path(), value);
+        }
+        added.forEach((setting, values) -> {
+            Map<String, FileValue> former = settings.remove(setting);
+            settings.put(setting, former == null ? values : combined(former, values));
+        });
+    }
+
+    /** A list is replaced whole, but {@code pages[404]} and {@code pages[503]} are keys of a map, which merges key by key. */
+    private static Map<String, FileValue> combined(Map<String, FileValue> former, Map<String, FileValue> later) {
+        Map<String, FileValue> byName = new LinkedHashMap<>();
+        for (FileValue value : Iterables.concat(former.values(), later.values())) {
+            if (!EntryPaths.isListElement(value.path())) {
+                return later;
+            }
+            byName.put(PropertyNames.of(value.path()), value);
+        }
+        return PropertyNames.areMapKeys(byName.keySet())
+                ? new LinkedHashMap<>(Maps.uniqueIndex(byName.values(), FileValue::path))
+                : later;
+    }
+
+    /**
+     * Lets {@code maxSize} in a properties file, or {@code MAX_SIZE} in an env file, override {@code max-size} of a weaker file. A node cannot
+     * rank the entries of one layer, so both spellings get the stronger value.
+     */
+    void overrideOtherSpellings(Consumer<String> warnings) {
+        overrideOtherSpellings(FileFormat.PROPERTIES, PropertyNames::relaxed, warnings);
+        overrideOtherSpellings(FileFormat.ENV, LineForms::variableName, warnings);
+    }
+
+    private void overrideOtherSpellings(FileFormat format, UnaryOperator<String> naming, Consumer<String> warnings) {
+        if (files.size() < 2) {
+            return;
+        }
+        Map<String, FileValue> strongest = new HashMap<>();
+        for (Map<String, FileValue> setting : List.copyOf(settings.values()).reversed()) {
+            setting.replaceAll((path, value) -> {
+                FileValue winner = strongest.computeIfAbsent(naming.apply(PropertyNames.of(path)), absent -> value);
+                if (winner.file().format() != format || winner.file().equals(value.file())) {
+                    return value;
+                }
+                warnings.accept(winner.file().name() + ": " + winner.path() + " also overrides " + path + " of "
+                        + value.file().name());
+                return StoredTypes.like(value.value(), winner.at(path));
+            });
+        }
+    }
+
+    /**
+     * Keeps only the last spelling where one document defines a name twice. A release writes both entries at the same revision, so the node
+     * could not tell which one came last.
+     */
+    void dropDuplicateNames(Consumer<String> warnings) {
+        for (Map<String, FileValue> setting : settings.values()) {
+            List<FileValue> lastFirst = List.copyOf(setting.values()).reversed();
+            boolean hasElements = EntryPaths.isListElement(lastFirst.getFirst().path());
+            Map<String, FileValue> byName = new HashMap<>();
+            for (FileValue value : lastFirst) {
+                FileValue winner = EntryPaths.isListElement(value.path()) == hasElements
+                        ? byName.putIfAbsent(PropertyNames.of(value.path()), value)
+                        : lastFirst.getFirst();
+                if (winner != null) {
+                    setting.remove(value.path());
+                    warnings.accept(value.file().name() + ": " + value.path() + " is set again as " + winner.path()
+                            + "; the last value wins");
+                }
+            }
+        }
+    }
+
+    /**
+     * One document can define {@code log} and another {@code log/level}. Programs see both names, but a node stores no entry below another,
+     * so the longer path is spelled {@code log.level}.
+     */
+    NavigableMap<String, FileValue> values() {
+        NavigableMap<String, FileValue> values = new TreeMap<>();
+        settings.values().forEach(values::putAll);
+        boolean respelled = true;
+        while (respelled) {
+            respelled = false;
+            for (FileValue value : List.copyOf(values.values())) {
+                Optional<String> above = EntryPaths.above(value.path(), values.keySet());
+                if (above.isPresent()) {
+                    String path = PropertyNames.join(
+                            above.get(), value.path().substring(above.get().length() + 1));
+                    values.remove(value.path());
+                    values.put(path, value.at(path));
+                    respelled = true;
+                }
+            }
+        }
+        return values;
+    }
+}

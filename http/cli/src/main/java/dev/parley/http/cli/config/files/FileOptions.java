@@ -1,0 +1,247 @@
+package dev.parley.http.cli.config.files;
+
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.config.files.FileFinder.Level;
+import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.node.config.ConfigException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code plan} and {@code apply} that say which files go into which layers. */
+final class FileOptions {
+    @Option(
+            names = {"--profiles", "--profile"},
+            split = ",",
+            converter = OneLine.class,
+            paramLabel = "<profile>",
+            description = "The profiles that file names may end in, with commas: prod makes orders-prod.yml and"
+                    + " orders.prod.json a profile of orders.")
+    List<String> profiles = new ArrayList<>();
+
+    @Option(
+            names = "--to",
+            converter = OneLine.class,
+            paramLabel = "<prefix>",
+            description = "Puts one file below this prefix instead of into a layer; / is the root.")
+    Optional<String> to = Optional.empty();
+
+    @Option(names = "--prune", description = "Deletes the entries that the files lack, except sealed ones.")
+    boolean prune;
+
+    @Option(
+            names = "--prune-layers",
+            description =
+                    "Deletes the layers of these applications and profiles that no file fills, except sealed entries.")
+    boolean pruneLayers;
+
+    @Option(
+            names = "--app",
+            converter = OneLine.class,
+            paramLabel = "<application>",
+            description = "The application of files such as .env, appsettings.json, values.yaml and application.yml.")
+    Optional<String> application = Optional.empty();
+
+    @Option(
+            names = "--folders",
+            converter = OneLine.class,
+            paramLabel = "<layout>",
+            description = "Reads subfolders too, whose names stand for: app, profile, app/profile or profile/app.")
+    Optional<String> folders = Optional.empty();
+
+    @Option(
+            names = "--format",
+            converter = OneLine.class,
+            paramLabel = "<format>",
+            description = "The format of a pipe or of the named files: yaml, properties, env, json or toml.")
+    Optional<String> format = Optional.empty();
+
+    @Option(
+            names = "--skip-documents",
+            description = "Leaves out the documents whose condition no layer can express, such as !prod.")
+    boolean skipDocuments;
+
+    @Option(
+            names = "--exclude",
+            converter = OneLine.class,
+            paramLabel = "<glob>",
+            description =
+                    "Skips the files and folders of a directory whose name or relative path matches. May be repeated.")
+    List<String> excludes = new ArrayList<>();
+
+    @Option(
+            names = "--expand",
+            description = "Replaces references in an env file with the values that earlier lines of that file set.")
+    boolean expand;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "<file>",
+            description = "YAML, properties, env, JSON or TOML files, or a directory of them; - is standard input.")
+    List<Path> arguments = new ArrayList<>();
+
+    @Spec(Spec.Target.MIXEE)
+    CommandSpec spec = CommandSpec.create();
+
+    /** @throws ConfigException when a file is missing or cannot be used */
+    FileSet read(InputStream standardInput, Consumer<String> warnings) {
+        check();
+        FileLoader loader = new FileLoader(arguments, standardInput);
+        FileFinder finder = new FileFinder(
+                loader, profiles, excludes.stream().map(this::glob).toList(), warnings);
+        try {
+            for (Path argument : arguments) {
+                find(argument, finder);
+            }
+        } catch (IOException unreadable) {
+            throw new ConfigException(FileFailure.sentence(unreadable));
+        }
+        List<ConfigFile> files = finder.files().stream()
+                .map(file -> expand ? file.expanded() : file)
+                .toList();
+        SpringDocuments documents = new SpringDocuments(profiles, skipDocuments, loader, warnings);
+        if (to.isEmpty() || files.isEmpty()) {
+            return FileSet.of(files, finder.skipped(), documents, warnings);
+        }
+        return new FileSet(
+                List.of(FileLayers.below(prefix(), files.getFirst(), documents, warnings)), Map.of(), List.of());
+    }
+
+    private void find(Path argument, FileFinder finder) throws IOException {
+        FileScope scope = new FileScope(application, Optional.empty());
+        String name = FileFinder.name(argument);
+        if (Files.isDirectory(argument)) {
+            finder.addDirectory(argument, levels(), scope);
+        } else if (to.isEmpty()
+                && application.isEmpty()
+                && Files.exists(argument)
+                && finder.hasUnlistedEnding(argument, scope)) {
+            // The shell expands config/* to shop.env.example, too.
+            finder.skip(name, argument);
+        } else if (to.isEmpty()
+                && application.isEmpty()
+                && format.isPresent()
+                && FileFormat.of(name).isEmpty()) {
+            throw usage(argument + " names no layer; add --app or --to");
+        } else {
+            finder.addNamed(argument, format.map(this::formatNamed), scope);
+        }
+    }
+
+    ConfigException nothingFound() {
+        return new ConfigException("found no file with entries in "
+                + arguments.stream().map(Path::toString).collect(Collectors.joining(", "))
+                + "; files must end in " + FileFormat.extensions()
+                + " unless --format is given, .env files need --app or"
+                + " --to, and subfolders need --folders");
+    }
+
+    /** Only a directory shows that a file is absent. A command that names files may simply have left the others out. */
+    boolean namesOnlyDirectories() {
+        return arguments.stream().allMatch(Files::isDirectory);
+    }
+
+    private List<Level> levels() {
+        if (folders.isEmpty()) {
+            return List.of();
+        }
+        return switch (folders.get()) {
+            case "app" -> List.of(Level.APPLICATION);
+            case "profile" -> List.of(Level.PROFILE);
+            case "app/profile" -> List.of(Level.APPLICATION, Level.PROFILE);
+            case "profile/app" -> List.of(Level.PROFILE, Level.APPLICATION);
+            default ->
+                throw usage("--folders must be app, profile, app/profile or profile/app, was '" + folders.get() + "'");
+        };
+    }
+
+    private PathMatcher glob(String pattern) {
+        try {
+            return FileSystems.getDefault().getPathMatcher("glob:" + pattern.replaceFirst("/$", ""));
+        } catch (IllegalArgumentException malformed) {
+            throw usage("--exclude must be a glob such as '*.json', was '" + pattern + "'");
+        }
+    }
+
+    /** sops calls the env format dotenv. */
+    private FileFormat formatNamed(String name) {
+        return FileFormat.ofExtension(name.equals("dotenv") ? ".env" : "." + name)
+                .orElseThrow(() -> usage("--format must be yaml, properties, env, json or toml, was '" + name + "'"));
+    }
+
+    private void check() {
+        for (String profile : profiles) {
+            if (!LayerNames.isProfile(profile)) {
+                throw usage("a profile must be " + LayerNames.RULE + ", was '" + profile + "'");
+            }
+        }
+        if (application.isPresent() && !LayerNames.isApplication(application.get())) {
+            throw usage("--app must be " + LayerNames.RULE + ", was '" + application.get() + "'");
+        }
+        if (levels().contains(Level.APPLICATION) && application.isPresent()) {
+            throw usage("--app and --folders " + folders.orElseThrow() + " exclude each other");
+        }
+        if ((folders.isPresent() || !excludes.isEmpty()) && !namesOnlyDirectories()) {
+            throw usage("with --folders or --exclude, every argument must be a directory");
+        }
+        if (format.isPresent() && arguments.stream().anyMatch(Files::isDirectory)) {
+            throw usage("--format takes files or pipes, not a directory");
+        }
+        // "--app shop --profile prod -" reads as if the pipe went to prod, but its values would reach every profile.
+        if (to.isEmpty()
+                && !profiles.isEmpty()
+                && format.isPresent()
+                && arguments.stream().anyMatch(argument -> FileFormat.of(FileFinder.name(argument))
+                        .isEmpty())) {
+            throw usage(
+                    "--profiles needs file names; to fill one profile from a pipe, use --to <application>/<profile>/");
+        }
+        if (to.isPresent()) {
+            checkSinglePrefix();
+        }
+    }
+
+    private void checkSinglePrefix() {
+        if (!profiles.isEmpty()) {
+            throw usage("--to and --profiles exclude each other");
+        }
+        if (application.isPresent() || pruneLayers) {
+            throw usage("--to excludes --app and --prune-layers");
+        }
+        if (arguments.size() > 1 || Files.isDirectory(arguments.getFirst())) {
+            throw usage("--to takes exactly one file");
+        }
+        // An unset shell variable in --to "$PREFIX/" must not delete the whole configuration.
+        if (prune && prefix().isEmpty()) {
+            throw usage("--prune needs a prefix in --to other than the root");
+        }
+    }
+
+    private String prefix() {
+        String given = to.orElseThrow();
+        if (given.isEmpty() || given.equals("/")) {
+            return "";
+        }
+        return given.endsWith("/") ? given : given + "/";
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

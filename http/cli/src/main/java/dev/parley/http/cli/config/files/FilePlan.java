@@ -1,0 +1,135 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.config.files.StoredLayer.EntryWrite;
+import dev.parley.http.node.config.ConfigException;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Limits;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The differences between the files and all the layers that they name.
+ *
+ * @param schemas those that differ
+ * @param revision at which the layers were read
+ */
+record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, long revision) {
+    FilePlan(List<LayerDiff> layers, long revision) {
+        this(layers, List.of(), revision);
+    }
+
+    long count(LayerDiff.Kind kind) {
+        return layers.stream()
+                        .flatMap(layer -> layer.items().stream())
+                        .filter(item -> item.kind() == kind)
+                        .count()
+                + schemas.stream().filter(schema -> schema.kind() == kind).count();
+    }
+
+    boolean hasChanges() {
+        return count(LayerDiff.Kind.ADD) + count(LayerDiff.Kind.CHANGE) + count(LayerDiff.Kind.DELETE) > 0;
+    }
+
+    /**
+     * The body of a release or roll-out. It is never split, because programs would then see half of a change.
+     *
+     * @param since the release is refused if a layer changed after this revision
+     * @throws ConfigException when the changes do not fit into one release
+     */
+    ObjectNode release(long since) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        ArrayNode changes = body.putArray("changes");
+        comparedPrefixes()
+                .forEach(body.putObject("unchanged").put("since", since).putArray("prefixes")::add);
+        long bytes = 0;
+        for (LayerDiff layer : layers) {
+
+            for (EntryWrite write : layer.writes()) {
+                ObjectNode change = changes.addObject().put("path", checkedPath(layer, write.path()));
+                write.value().ifPresentOrElse(value -> change.set("value", value), () -> change.put("delete", true));
+                bytes += write.value()
+                        .map(value -> Bytes.utf8(value.toString()).size())
+                        .orElse(0);
+            }
+        }
+        for (SchemaChange schema : schemas) {
+            JsonNode value = schema.wanted().schema();
+            changes.addObject().put("path", schema.path()).set("value", value);
+            bytes += Bytes.utf8(value.toString()).size();
+        }
+        if (changes.size() > Limits.CHANGES_PER_PROPOSAL_MAX || bytes > Limits.VALUE_BYTES_MAX) {
+            throw new ConfigException("the files make " + changes.size() + " changes with " + bytes
+                    + " bytes of values, but a release holds at most " + Limits.CHANGES_PER_PROPOSAL_MAX
+                    + " changes and " + Limits.VALUE_BYTES_MAX
+                    + " bytes; apply fewer files at a time. The largest part comes from " + largestOrigin());
+        }
+
+        return body;
+    }
+
+    private String largestOrigin() {
+        Map<String, Long> sizes = new TreeMap<>();
+        for (LayerDiff layer : layers) {
+            for (EntryWrite write : layer.writes()) {
+                long size = write.path().length()
+                        + write.value().map(JsonNode::toString).orElse("").length();
+                sizes.merge(layer.files().origin(), size, Long::sum);
+            }
+        }
+        return Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    /** If the layers are too many for one condition, the condition covers their whole applications, or else everything. */
+    private List<String> comparedPrefixes() {
+        List<String> exact = Stream.concat(
+                        layers.stream().map(layer -> layer.files().prefix()),
+                        schemas.stream().map(SchemaChange::path))
+                .toList();
+        if (exact.size() <= Limits.UNCHANGED_PREFIXES_MAX) {
+            return exact;
+        }
+        List<String> applications = exact.stream()
+                .map(prefix -> LayerNames.applicationOf(prefix) + "/")
+                .distinct()
+                .toList();
+        return applications.size() <= Limits.UNCHANGED_PREFIXES_MAX ? applications : List.of("");
+    }
+
+    private static String checkedPath(LayerDiff layer, String entry) {
+        String path = layer.files().prefix() + entry;
+        Optional<String> rule = Key.ruleBrokenBy(Bytes.utf8(path));
+        if (rule.isPresent()) {
+            throw new ConfigException(
+                    layer.originOf(entry) + ": the path " + PlanReport.shown(path) + " must be " + rule.get());
+        }
+        return path;
+    }
+
+    /** Names the file and the key for an element of a problem's {@code errors}, whose {@code field} is the path of an entry. */
+    Optional<String> explain(JsonNode error) {
+        String path = error.path("field").asText();
+        return layers.stream()
+                .filter(layer -> path.startsWith(layer.files().prefix()))
+                .findFirst()
+                .map(layer -> {
+                    String entry = path.substring(layer.files().prefix().length());
+                    return layer.originOf(entry) + ": " + entry + ": "
+                            + error.path("rule").asText();
+                })
+                .or(() -> schemas.stream()
+                        .filter(schema -> schema.path().equals(path))
+                        .findFirst()
+                        .map(schema -> schema.wanted().file() + ": "
+                                + error.path("rule").asText()));
+    }
+}

@@ -1,0 +1,240 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.store.view.ApplicationSchemas;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
+abstract class FilesCommand extends AskingCommand {
+    static final String RELEASES = "/v1/config-releases";
+
+    @Mixin
+    FileOptions options = new FileOptions();
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final List<UnfilledLayer> unfilled = new ArrayList<>();
+
+    /** The stored schemas and applications that have no file. */
+    private final List<String> orphans = new ArrayList<>();
+
+    private List<String> skipped = List.of();
+    private PlanEffect effect = PlanEffect.UNKNOWN;
+
+    /** The revision of the first answer, at which all other layers are read. */
+    private Optional<Long> revision = Optional.empty();
+
+    FilesCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    /** Parses all files before the first request, then reads all their layers at one revision. */
+    final FilePlan plan() {
+        FileSet files = options.read(terminal.in(), this::warn);
+        skipped = files.skipped();
+        skipped.forEach(name -> note("skipped " + name));
+        if (files.isEmpty()) {
+            throw options.nothingFound();
+        }
+        var stored = new StoredEntries(
+                this::readEntries, files.layers().size() + files.schemas().size());
+        List<LayerDiff> diffs = new ArrayList<>();
+        for (FileLayer layer : files.layers()) {
+            diffs.add(new LayerDiff(layer, new StoredLayer(stored.below(layer.prefix())), options.prune));
+            StoredTypes.warnOfLostTypes(diffs.getLast(), this::warn);
+        }
+        boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
+        List<String> storedLayers = hasLayers ? storedPrefixes() : List.of();
+        if (options.to.isEmpty()) {
+            diffs.addAll(pruneOrListUnfilled(files, stored, storedLayers));
+        }
+        if (options.namesOnlyDirectories()) {
+            listSchemasWithoutFile(files, stored);
+            listApplicationsWithoutFile(files, storedLayers);
+        }
+        diffs.forEach(diff -> PlanSecrets.warnings(diff).forEach(this::warn));
+        var plan = new FilePlan(diffs, SchemaChange.between(files.schemas(), stored), revision.orElseThrow());
+        if (!plan.hasChanges()) {
+            PlanSecrets.warnings(files.layers().stream().flatMap(layer -> layer.values().values().stream()))
+                    .forEach(this::warn);
+            files.applications().forEach(new StandingWarnings(stored, storedLayers, this::warn)::check);
+        }
+        return plan;
+    }
+
+    /** A schema is never pruned, because another team may have stored it to constrain these files. */
+    private void listSchemasWithoutFile(FileSet files, StoredEntries stored) {
+        for (String application : files.applications()) {
+            String path = ApplicationSchemas.pathOf(application).toString();
+            if (!files.schemas().containsKey(application) && stored.isVisible(path)) {
+                orphans.add(path);
+                note(path + " is stored, but there is no " + application + ".schema.json; parley config delete " + path
+                        + " deletes it");
+            }
+        }
+    }
+
+    /** Such applications often belong to other repositories, so they are listed only if the user asks to prune, and are never deleted. */
+    private void listApplicationsWithoutFile(FileSet files, List<String> storedLayers) {
+        if (options.application.isPresent() || !(options.prune || options.pruneLayers)) {
+            return;
+        }
+        Set<String> named = files.applications();
+        List<String> prefixes = storedLayers.stream()
+                .map(LayerNames::applicationOf)
+                .distinct()
+                .filter(application -> !named.contains(application) && !application.equals(LayerNames.SHARED))
+                .map(application -> application + "/")
+                .toList();
+        orphans.addAll(prefixes);
+        if (!prefixes.isEmpty()) {
+            note("these applications are stored, but no file fills them: " + String.join(", ", prefixes)
+                    + "; parley config delete --prefix deletes one");
+        }
+    }
+
+    private JsonNode readEntries(String prefix) {
+        NodeAnswer answer = get("/v1/config?prefix=" + Endpoint.encode(prefix)
+                + revision.map(first -> "&revision=" + first).orElse(""));
+        revision = revision.or(() -> Optional.of(revisionOf(answer)));
+        return answer.json();
+    }
+
+    /** @return the deletions of {@code --prune-layers} */
+    private List<LayerDiff> pruneOrListUnfilled(FileSet files, StoredEntries stored, List<String> storedLayers) {
+        List<LayerDiff> deletions = new ArrayList<>();
+        for (UnfilledLayer layer :
+                UnfilledLayer.among(storedLayers, files, options.profiles, options.namesOnlyDirectories())) {
+            if (layer.isCovered()) {
+                LayerDiff deletion = new LayerDiff(
+                        new FileLayer(layer.prefix()), new StoredLayer(stored.below(layer.prefix())), true);
+                // A layer of nothing but secrets normally has no file.
+                if (deletion.writes().isEmpty()) {
+                    continue;
+                }
+                if (options.pruneLayers) {
+                    deletions.add(deletion);
+                    continue;
+                }
+            }
+            unfilled.add(layer);
+            note(layer.note());
+        }
+        return deletions;
+    }
+
+    private List<String> storedPrefixes() {
+        try {
+            NodeAnswer answer = get("/v1/config-apps");
+            revision = revision.or(() -> Optional.of(revisionOf(answer)));
+            return answer.json()
+                    .path("applications")
+                    .valueStream()
+                    .flatMap(application -> application
+                            .path("profiles")
+                            .valueStream()
+                            .map(profile ->
+                                    LayerNames.prefix(application.path("name").asText(), profile.asText())))
+                    .toList();
+        } catch (CommandFailure failure) {
+            // The files can be applied even if the node is too old to list layers, or has too many of them.
+            if (options.pruneLayers || revision.isEmpty() || failure.status() / 100 != 4) {
+                throw failure;
+            }
+            warn("layers that no file fills cannot be listed: " + failure.getMessage());
+            return List.of();
+        }
+    }
+
+    /** With {@code --prune} the files are meant to be complete, so a layer without a file is a difference. */
+    final boolean lacksLayers() {
+        return options.prune && unfilled.stream().anyMatch(UnfilledLayer::isCovered);
+    }
+
+    private static long revisionOf(NodeAnswer answer) {
+        return answer.headers()
+                .firstValueAsLong("Parley-Revision")
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.FAILED, "the answer has no revision; is it a Parley node that answers?"));
+    }
+
+    final ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    private void warn(String warning) {
+        if (warnings.add(warning)) {
+            note("warning: " + warning);
+        }
+    }
+
+    /** Has a node check the changes without making them, and warns of their effect on applications. */
+    final void dryRun(FilePlan plan, long since) {
+        PlanEffect.renamedVariables(plan).forEach(this::warn);
+        ObjectNode release = plan.release(since);
+        try {
+            effect = new PlanEffect(send(RELEASES + "?dry_run=true&effect=true", release, plan)
+                    .json()
+                    .path("effect"));
+            effect.warnings().forEach(this::warn);
+        } catch (CommandFailure failure) {
+            if (failure.status() != 400
+                    || !failure.problem().path("field").asText().equals("effect")) {
+                throw failure;
+            }
+            // A former release would store a schema as an ordinary value, and check nothing against it.
+            if (!plan.schemas().isEmpty()) {
+                throw new CommandFailure(
+                        ExitCode.UNAVAILABLE,
+                        plan.schemas().getFirst().wanted().file()
+                                + " can be applied once all nodes are upgraded; nothing was changed");
+            }
+            send(RELEASES + "?dry_run=true", release, plan);
+            warn("this node runs a former release, which cannot check the effect on applications");
+        }
+    }
+
+    final String text(FilePlan plan) {
+        return PlanReport.text(plan, effect);
+    }
+
+    final ObjectNode json(FilePlan plan) {
+        ObjectNode json = PlanReport.json(plan);
+        if (effect.json().isObject()) {
+            json.set("effect", effect.json());
+        }
+        skipped.forEach(json.putArray("skipped")::add);
+        Stream.concat(unfilled.stream().map(UnfilledLayer::prefix), orphans.stream())
+                .forEach(json.putArray("unfilled")::add);
+        warnings.forEach(json.putArray("warnings")::add);
+        return json;
+    }
+
+    /** Sends a release or roll-out, and rewords a refusal in terms of the files. */
+    final NodeAnswer send(String url, ObjectNode body, FilePlan plan) {
+        try {
+            return post(url, body);
+        } catch (CommandFailure failure) {
+            throw Refusals.explained(failure, plan);
+        }
+    }
+}

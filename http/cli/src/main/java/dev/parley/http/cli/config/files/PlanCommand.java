@@ -1,0 +1,39 @@
+package dev.parley.http.cli.config.files;
+
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code parley config plan}. It needs only the permission to read, so a pull request can run it without a write token. */
+@Command(name = "plan", description = "Prints what apply would change, and has a node check those changes.")
+public final class PlanCommand extends FilesCommand {
+    @Option(names = "--exit-code", description = "Exits with 1 if something differs.")
+    boolean failOnDifference;
+
+    public PlanCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        FilePlan plan = plan();
+        if (plan.hasChanges()) {
+            // A plan that exceeds the limits of a release is refused before its many lines are printed.
+            plan.release(plan.revision());
+        }
+        try {
+            if (plan.hasChanges()) {
+                dryRun(plan, plan.revision());
+            }
+        } finally {
+            // The differences help to understand a refusal too.
+            terminal.out().println(form.isJson() ? json(plan) : text(plan));
+        }
+
+        if (failOnDifference && (plan.hasChanges() || lacksLayers())) {
+            throw new CommandFailure(ExitCode.FAILED, "the files differ from the stored configuration");
+        }
+    }
+}

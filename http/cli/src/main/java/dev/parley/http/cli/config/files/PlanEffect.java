@@ -1,0 +1,123 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.http.appconfig.ConfigVariables;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.LineForms;
+import dev.parley.http.cli.config.files.format.FileFormat;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a plan means for applications, as a node's dry run has computed it.
+ *
+ * @param json missing if nothing changes, or if the node runs a former release
+ */
+record PlanEffect(JsonNode json) {
+    static final PlanEffect UNKNOWN = new PlanEffect(MissingNode.getInstance());
+
+    private static final int NAMES_SHOWN_MAX = 5;
+
+    /** One line for all profiles of an application that change in the same way. */
+    List<String> lines() {
+        record Change(String application, String summary) {}
+        Map<Change, List<String>> profiles = new LinkedHashMap<>();
+        for (JsonNode affected : json.path("affected")) {
+            profiles.computeIfAbsent(
+                            new Change(affected.path("application").asText(), summary(affected)),
+                            absent -> new ArrayList<>())
+                    .add(affected.path("profile").asText());
+        }
+        List<String> lines = new ArrayList<>();
+        profiles.forEach((change, names) ->
+                lines.add("  " + change.application() + " (" + String.join(", ", names) + ")  " + change.summary()));
+        count("unaffected").ifPresent(count -> lines.add("  no value changes in " + count));
+        count("omitted")
+                .ifPresent(
+                        count -> lines.add("  not examined, for lack of permission or because of a limit:  " + count));
+        if (!lines.isEmpty()) {
+            lines.addFirst("effect on applications");
+        }
+        return lines;
+    }
+
+    private Optional<String> count(String field) {
+        int count = json.path(field).asInt();
+        return count == 0 ? Optional.empty() : Optional.of(count + (count == 1 ? " profile" : " profiles"));
+    }
+
+    private static String summary(JsonNode affected) {
+        List<String> parts = Stream.of(
+                        names("+ ", affected.path("added")),
+                        names("~ ", affected.path("changed")),
+                        names("- ", affected.path("removed")))
+                .flatMap(names -> names)
+                .limit(NAMES_SHOWN_MAX)
+                .collect(Collectors.toCollection(ArrayList::new));
+        int more = affected.path("differences").asInt() - parts.size();
+        if (more > 0) {
+            parts.add("and " + more + " more");
+        }
+        if (!affected.path("problems").isEmpty()) {
+            parts.add("cannot be delivered");
+        }
+        return parts.isEmpty() ? "see the warnings" : String.join(", ", parts);
+    }
+
+    private static Stream<String> names(String mark, JsonNode names) {
+        return names.valueStream().map(name -> mark + PlanReport.shown(name.asText()));
+    }
+
+    /** Each warning once, even if it concerns many profiles. */
+    List<String> warnings() {
+        Set<String> problems = new HashSet<>();
+        Set<String> warnings = new LinkedHashSet<>();
+        for (JsonNode affected : json.path("affected")) {
+            for (JsonNode problem : affected.path("problems")) {
+                if (problems.add(problem.asText())) {
+                    warnings.add(undeliverable(
+                            affected.path("application").asText(),
+                            affected.path("profile").asText(),
+                            problem.asText()));
+                }
+            }
+            affected.path("warnings").forEach(warning -> warnings.add(warning.asText()));
+        }
+        return warnings.stream().map(PlanEffect::printable).toList();
+    }
+
+    static String undeliverable(String application, String profile, String problem) {
+        return application + ", profile " + profile + ", cannot be delivered as variables: " + problem;
+    }
+
+    static String printable(String warning) {
+        return warning.replaceAll("\\p{Cc}", "?");
+    }
+
+    /** Names the new variables of env files that a program does not always get under the same name. */
+    static List<String> renamedVariables(FilePlan plan) {
+        return plan.layers().stream()
+                .filter(layer -> LayerNames.isLayer(layer.files().prefix()))
+                .flatMap(layer -> layer.items().stream())
+                .filter(item -> item.kind() == LayerDiff.Kind.ADD)
+                .flatMap(item -> item.to().stream())
+                .filter(value -> value.file().format() == FileFormat.ENV
+                        && !value.path().contains("/")
+                        && !ConfigVariables.isKeptInFile(value.path()))
+                .map(value -> value.file().name() + ": " + PlanReport.shown(value.path()) + " is delivered as "
+                        + LineForms.variableName(value.path())
+                        + (ConfigVariables.isVariableName(value.path())
+                                ? " in env files, and under both names in the environment of parley run"
+                                : ", because a shell does not accept its name"))
+                .toList();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.config.files.LayerDiff.Item;
+import dev.parley.http.cli.config.files.LayerDiff.Kind;
+import dev.parley.store.data.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Writes a plan for people and for programs. Neither form shows sealed text. */
+final class PlanReport {
+    private static final int PATH_CHARS_MAX = 200;
+
+    private PlanReport() {}
+
+    static String text(FilePlan plan) {
+        return text(plan, PlanEffect.UNKNOWN);
+    }
+
+    static String text(FilePlan plan, PlanEffect effect) {
+        var secrets = new PlanSecrets(plan);
+        List<String> lines = new ArrayList<>();
+        for (LayerDiff layer : plan.layers()) {
+            if (!layer.items().isEmpty()) {
+                String prefix = layer.files().prefix();
+                lines.add(layer.files().origin() + " -> " + (prefix.isEmpty() ? "/" : prefix));
+                layer.items().forEach(item -> lines.add("  " + line(secrets.redactForDisplay(item))));
+            }
+        }
+        for (SchemaChange schema : plan.schemas()) {
+            lines.add(schema.wanted().file() + " -> " + schema.path());
+            lines.add(schema.kind() == Kind.ADD ? "  + the schema" : "  ~ the schema");
+        }
+        lines.addAll(effect.lines());
+        lines.add(plan.count(Kind.ADD) + " to add, " + plan.count(Kind.CHANGE) + " to change, "
+                + plan.count(Kind.DELETE) + " to delete, as of revision " + plan.revision());
+        return String.join("\n", lines);
+    }
+
+    private static String line(Item item) {
+        String path = shown(item.path()) + "  ";
+        String from = item.from().map(JsonValues::shown).orElse("");
+        String to = item.to().map(value -> JsonValues.shown(value.value())).orElse("");
+        return switch (item.kind()) {
+            case ADD -> "+ " + path + to;
+            case CHANGE ->
+                "~ " + path + from + " -> " + to + (PlanSecrets.changesSecret(item) ? "  the secret changes" : "");
+            case DELETE -> "- " + path + from;
+            case KEEP -> "? " + path + from + "  " + whyKept(item);
+        };
+    }
+
+    private static String whyKept(Item item) {
+        return isSealed(item) ? "not in the files; never pruned" : "not in the files; --prune deletes it";
+    }
+
+    private static boolean isSealed(Item item) {
+        return item.from().filter(SealedText::occursIn).isPresent();
+    }
+
+    /** A line for each stored value that pruning would delete. Sealed values are normally absent from the files. */
+    static List<String> leftovers(FilePlan plan) {
+        return plan.layers().stream()
+                .flatMap(layer -> layer.items().stream()
+                        .filter(item -> item.kind() == Kind.KEEP && !isSealed(item))
+                        .map(item -> shown(layer.files().prefix() + item.path()) + " is " + whyKept(item)))
+                .toList();
+    }
+
+    /** Quotes a path that would be invisible, or that would send control characters to a terminal. */
+    static String shown(String path) {
+        String shortened = Texts.shortened(path, PATH_CHARS_MAX);
+        boolean isPlain =
+                !path.isEmpty() && path.strip().equals(path) && path.chars().noneMatch(Character::isISOControl);
+        return isPlain ? shortened : TextNode.valueOf(shortened).toString();
+    }
+
+    static ObjectNode json(FilePlan plan) {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("revision", plan.revision())
+                .put("add", plan.count(Kind.ADD))
+                .put("change", plan.count(Kind.CHANGE))
+                .put("delete", plan.count(Kind.DELETE));
+        var secrets = new PlanSecrets(plan);
+        ArrayNode layers = json.putArray("layers");
+        for (LayerDiff layer : plan.layers()) {
+            ObjectNode described =
+                    layers.addObject().put("prefix", layer.files().prefix());
+            layer.files().files().forEach(described.putArray("files")::add);
+            ArrayNode items = described.putArray("entries");
+            layer.items().forEach(item -> describe(secrets.redact(item), items.addObject()));
+        }
+        for (SchemaChange schema : plan.schemas()) {
+            json.withArrayProperty("schemas")
+                    .addObject()
+                    .put("type", schema.kind().name().toLowerCase(Locale.ROOT))
+                    .put("path", schema.path())
+                    .put("file", schema.wanted().file());
+        }
+        return json;
+    }
+
+    private static void describe(Item item, ObjectNode json) {
+        json.put("type", item.kind().name().toLowerCase(Locale.ROOT)).put("path", item.path());
+        if (PlanSecrets.changesSecret(item)) {
+            json.put("secret_changes", true);
+        }
+        item.from().ifPresent(value -> json.set("from", JsonValues.masked(value)));
+        item.to().ifPresent(value -> json.put("file", value.file().name()).set("to", JsonValues.masked(value.value())));
+    }
+}

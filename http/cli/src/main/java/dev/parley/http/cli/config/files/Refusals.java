@@ -1,0 +1,57 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.UnsealOption;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rewords a node's refusal of a release for somebody who edited files, not paths. */
+final class Refusals {
+    private Refusals() {}
+
+    static CommandFailure explained(CommandFailure failure, FilePlan plan) {
+        if (failure.status() == 412) {
+            return failure.withMessage(
+                    failure.getMessage() + "; run parley config plan to see the current differences");
+        }
+        if (UnsealOption.isRefusal(failure)) {
+            return UnsealOption.explained(failure, "delete the secret first");
+        }
+        if (isFromFormerRelease(failure)) {
+            return new CommandFailure(
+                    ExitCode.UNAVAILABLE,
+                    "this node runs a former release, or an upgrade is under way; plan and apply work once all nodes"
+                            + " are upgraded, and nothing was changed");
+        }
+        return failure.status() == 422 ? withFiles(failure, plan) : failure;
+    }
+
+    /** A former release knows neither the field nor the parameter. */
+    private static boolean isFromFormerRelease(CommandFailure failure) {
+        String field = failure.problem().path("field").asText();
+        return failure.status() == 400 && (field.equals("/unchanged") || field.equals("dry_run"));
+    }
+
+    /** After a vote, {@code errors} holds the voters' reasons under an arbitrary path, so no file can be named. */
+    private static CommandFailure withFiles(CommandFailure failure, FilePlan plan) {
+        ObjectNode problem = failure.problem().deepCopy();
+        List<String> lines = new ArrayList<>();
+        for (JsonNode error : problem.path("errors")) {
+            String rule = error.path("rule").asText();
+            lines.add(
+                    problem.has("proposal")
+                            ? rule
+                            : plan.explain(error).orElse(error.path("field").asText() + ": " + rule));
+        }
+        if (lines.isEmpty()) {
+            return failure;
+        }
+        problem.put("detail", String.join("; ", lines));
+        String message =
+                "422 " + problem.path("title").asText() + "; nothing was changed\n  " + String.join("\n  ", lines);
+        return new CommandFailure(failure.exitCode(), message, problem);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads the stored entries for a plan. */
+final class StoredEntries {
+    /** From this number of prefixes on, one read of the whole configuration is faster than one read for each prefix. */
+    private static final int MANY_PREFIXES = 50;
+
+    private final Function<String, JsonNode> read;
+    private final Optional<NavigableMap<String, JsonNode>> all;
+    private final Map<String, NavigableMap<String, JsonNode>> byPrefix = new HashMap<>();
+
+    /** @param read returns the entries with a prefix, always at the same revision */
+    StoredEntries(Function<String, JsonNode> read, int expectedPrefixes) {
+        this.read = read;
+        this.all = expectedPrefixes < MANY_PREFIXES ? Optional.empty() : tryToReadAll();
+    }
+
+    private Optional<NavigableMap<String, JsonNode>> tryToReadAll() {
+        try {
+            return Optional.of(sorted(read.apply("")));
+        } catch (CommandFailure failure) {
+            // The user may not read everything, or the configuration is too large for one response.
+            if (failure.status() == 403 || failure.status() == 422) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+
+    private static NavigableMap<String, JsonNode> sorted(JsonNode entries) {
+        NavigableMap<String, JsonNode> sorted = new TreeMap<>();
+        entries.forEachEntry(sorted::put);
+        return sorted;
+    }
+
+    /** Whether the entry exists and the user may read it. */
+    boolean isVisible(String path) {
+        try {
+            return below(path).containsKey("");
+        } catch (CommandFailure failure) {
+            if (failure.status() == 403) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** The entries by their path relative to the prefix. */
+    Map<String, JsonNode> below(String prefix) {
+        Map<String, JsonNode> entries = new HashMap<>();
+        for (Map.Entry<String, JsonNode> entry : all.orElseGet(
+                        () -> byPrefix.computeIfAbsent(prefix, absent -> sorted(read.apply(prefix))))
+                .tailMap(prefix)
+                .entrySet()) {
+            if (!entry.getKey().startsWith(prefix)) {
+                break;
+            }
+            entries.put(entry.getKey().substring(prefix.length()), entry.getValue());
+        }
+        return entries;
+    }
+}

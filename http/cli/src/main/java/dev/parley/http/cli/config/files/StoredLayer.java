@@ -1,0 +1,135 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.LineForms;
+import dev.parley.http.appconfig.PropertyNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The stored entries below one prefix, with objects split into their members as a file's objects are. A file cannot say whether {@code db:
+ * {pool: 5}} is the entry {@code db/pool} or a member of the entry {@code db}, so both compare equal, and an entry that is an object stays
+ * one entry when a member changes.
+ */
+final class StoredLayer {
+    /** A write of one entry. @param value empty for a deletion */
+    record EntryWrite(String path, Optional<JsonNode> value) {}
+
+    private final Map<String, ObjectNode> objects = new HashMap<>();
+    private final NavigableMap<String, JsonNode> values = new TreeMap<>();
+
+    /** @param entries by their path relative to the prefix */
+    StoredLayer(Map<String, JsonNode> entries) {
+        entries.forEach((path, value) -> {
+            if (value instanceof ObjectNode object && !object.isEmpty()) {
+                objects.put(path, object);
+            }
+            split(path, value);
+        });
+    }
+
+    private void split(String path, JsonNode value) {
+        if (value.isObject() && !value.isEmpty()) {
+            value.properties()
+                    .forEach(member -> split(path + "/" + PropertyNames.escape(member.getKey()), member.getValue()));
+        } else {
+            values.put(path, value);
+        }
+    }
+
+    /** Scalars, lists and empty objects by path. */
+    NavigableMap<String, JsonNode> values() {
+        return values;
+    }
+
+    /** A lower bound for the writes that the settings need. Those that may belong to a stored object can share one write. */
+    long writesAtLeast(Set<String> settings) {
+        Set<String> ofObjects = objects.keySet().stream()
+                .map(PropertyNames::of)
+                .map(StoredLayer::firstWord)
+                .collect(Collectors.toSet());
+        long separate = settings.stream()
+                .filter(name -> ofObjects.isEmpty() || !ofObjects.contains(firstWord(name)))
+                .count();
+        return separate
+                - values.values().stream().mapToLong(StoredLayer::leaves).sum();
+    }
+
+    private static String firstWord(String name) {
+        return LineForms.variableName(name).split("_", 2)[0];
+    }
+
+    private static long leaves(JsonNode value) {
+        return Math.max(1, value.valueStream().mapToLong(StoredLayer::leaves).sum());
+    }
+
+    /** The path of the entry that holds, or would hold, the value at a path. */
+    String entryOf(String path) {
+        return EntryPaths.above(path, objects.keySet()).orElse(path);
+    }
+
+    /** The writes that delete some {@linkplain #values values} and then put others, sorted by path. */
+    List<EntryWrite> writes(List<String> deleted, Map<String, JsonNode> put) {
+        Map<String, Optional<JsonNode>> writes = new TreeMap<>();
+        Map<String, ObjectNode> edited = new HashMap<>();
+        for (String path : deleted) {
+            String entry = entryOf(path);
+            if (!entry.equals(path)) {
+                remove(copyOf(entry, edited), members(entry, path));
+            }
+            writes.put(entry, Optional.empty());
+        }
+        put.forEach((path, value) -> {
+            String entry = entryOf(path);
+            if (entry.equals(path)) {
+                writes.put(path, Optional.of(value));
+            } else {
+                set(copyOf(entry, edited), members(entry, path), value);
+            }
+        });
+        edited.forEach((entry, object) -> {
+            if (!object.isEmpty()) {
+                writes.put(entry, Optional.of(object));
+            }
+        });
+        return writes.entrySet().stream()
+                .map(write -> new EntryWrite(write.getKey(), write.getValue()))
+                .toList();
+    }
+
+    private ObjectNode copyOf(String entry, Map<String, ObjectNode> edited) {
+        return edited.computeIfAbsent(
+                entry, absent -> Objects.requireNonNull(objects.get(entry)).deepCopy());
+    }
+
+    private static List<String> members(String entry, String path) {
+        return PropertyNames.keys(path.substring(entry.length() + 1));
+    }
+
+    /** Also removes the objects that become empty, because an empty object would be a value of its own. */
+    private static void remove(ObjectNode object, List<String> keys) {
+        JsonNode child = object.path(keys.getFirst());
+        if (keys.size() > 1) {
+            remove((ObjectNode) child, keys.subList(1, keys.size()));
+        }
+        if (keys.size() == 1 || child.isEmpty()) {
+            object.remove(keys.getFirst());
+        }
+    }
+
+    private static void set(ObjectNode object, List<String> keys, JsonNode value) {
+        ObjectNode parent = object;
+        for (String key : keys.subList(0, keys.size() - 1)) {
+            parent = parent.withObjectProperty(key);
+        }
+        parent.set(keys.getLast(), value);
+    }
+}

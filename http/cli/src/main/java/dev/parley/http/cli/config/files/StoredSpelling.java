@@ -1,0 +1,206 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.LineForms;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.appconfig.Scalar;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.store.data.Bytes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Moves the values of files to the paths at which they are already stored. The entry {@code db/pool} with the number 20 is exported as
+ * {@code db.pool=20} or {@code DB_POOL='20'}; applying that export must find the entry rather than add a second one with the same name.
+ */
+final class StoredSpelling {
+    private static final Pattern INDEX = Pattern.compile("\\[[0-9]+]");
+
+    private final StoredLayer stored;
+    private final NavigableMap<String, FileValue> wanted;
+    private final Map<String, FileValue> listConflicts = new HashMap<>();
+
+    /** {@code HOSTS_2} is no new element of the list {@code hosts} if another entry is exported under that name. */
+    private final Set<String> storedVariables = new HashSet<>();
+
+    StoredSpelling(FileLayer files, StoredLayer stored) {
+        this.stored = stored;
+        this.wanted = files.values();
+        Set<FileFormat> formats = new HashSet<>();
+        wanted.values().forEach(value -> formats.add(value.file().format()));
+        if (formats.contains(FileFormat.ENV)) {
+            stored.values()
+                    .forEach((path, value) -> storedVariables.addAll(
+                            variables(scalars(path, value)).keySet()));
+        }
+        stored.values().forEach((path, value) -> {
+            matchUnescapedExport(path);
+            if (formats.contains(FileFormat.PROPERTIES)) {
+                matchProperties(path, value);
+            }
+            if (formats.contains(FileFormat.ENV)) {
+                matchVariables(path, value);
+            }
+        });
+        matchNames();
+        if (formats.stream().anyMatch(FileFormat::isUntyped)) {
+            keepTypes();
+        }
+    }
+
+    /** An element that is added to a list takes its type from the list's first element. */
+    private void keepTypes() {
+        Map<String, JsonNode> byName = new HashMap<>();
+        stored.values().forEach((path, value) -> {
+            byName.put(PropertyNames.of(path), value);
+            if (value.isArray()) {
+                scalars(path, value).forEach(element -> byName.putIfAbsent(element.name(), element.value()));
+            }
+        });
+        wanted.replaceAll((path, value) -> {
+            String name = PropertyNames.of(path);
+            return Optional.ofNullable(stored.values().get(path))
+                    .or(() -> Optional.ofNullable(byName.get(name)))
+                    .or(() -> Optional.ofNullable(byName.get(INDEX.matcher(name).replaceAll("[0]"))))
+                    .map(former -> StoredTypes.like(former, value))
+                    .orElse(value);
+        });
+    }
+
+    /** The values of the files by the path at which they are compared and written. */
+    NavigableMap<String, FileValue> wanted() {
+        return wanted;
+    }
+
+    /** The stored lists, by path, whose elements an env file changes. Variable names are too lossy to rebuild a list from. */
+    Map<String, FileValue> listConflicts() {
+        return listConflicts;
+    }
+
+    /** An export without {@code relative} writes the segment {@code a~1b} as it is, and reading that key escapes its tilde again. */
+    private void matchUnescapedExport(String path) {
+        String entry = stored.entryOf(path);
+        if (entry.contains("~") && !wanted.containsKey(path)) {
+            move(entry.replace("~", "~0") + path.substring(entry.length()), path);
+        }
+    }
+
+    private void matchProperties(String path, JsonNode value) {
+        Map<String, String> lines = new HashMap<>();
+        scalars(path, value).forEach(scalar -> lines.put(PropertyNames.escape(scalar.name()), scalar.text()));
+        String name = PropertyNames.escape(PropertyNames.of(path));
+        keepIfSame(path, value, lines, name + "[", FileFormat.PROPERTIES);
+    }
+
+    private void matchVariables(String path, JsonNode value) {
+        String name = variables(scalars(path, NullNode.getInstance()))
+                .keySet()
+                .iterator()
+                .next();
+        if (keepIfSame(path, value, variables(scalars(path, value)), name + "_", FileFormat.ENV)
+                || wanted.containsKey(path)) {
+            return;
+        }
+        if (isFrom(FileFormat.ENV, name)) {
+            move(name, path);
+        } else if (value.isArray()) {
+            elements(name + "_").values().stream()
+                    .filter(element -> element.file().format() == FileFormat.ENV)
+                    .findFirst()
+                    .ifPresent(element -> listConflicts.put(path, element));
+        }
+    }
+
+    /**
+     * Properties and variables have no types. If their text is exactly what the stored value exports as, the stored value stays.
+     *
+     * @param lines the export of the stored value, by the path that each line gets when it is read back
+     * @param elementPrefix what precedes the index in the path of a list element
+     */
+    private boolean keepIfSame(
+            String path, JsonNode value, Map<String, String> lines, String elementPrefix, FileFormat format) {
+        boolean isSame = !lines.isEmpty()
+                && (!value.isArray()
+                        || elements(elementPrefix).keySet().stream()
+                                .allMatch(element -> lines.containsKey(element) || storedVariables.contains(element)))
+                && lines.entrySet().stream().allMatch(line -> hasText(line.getKey(), line.getValue(), format));
+        if (!isSame) {
+            return false;
+        }
+        boolean isOwnSpelling = lines.containsKey(path);
+        if (!isOwnSpelling && (!isFree(path) || lines.keySet().stream().anyMatch(stored.values()::containsKey))) {
+            return false;
+        }
+        List<FileValue> removed = lines.keySet().stream().map(wanted::remove).toList();
+        wanted.put(path, new FileValue(path, value, removed.getFirst().file()));
+        return true;
+    }
+
+    private Map<String, FileValue> elements(String prefix) {
+        return wanted.subMap(prefix + '0', prefix + (char) ('9' + 1));
+    }
+
+    private boolean hasText(String path, String text, FileFormat format) {
+        FileValue value = wanted.get(path);
+        return value != null
+                && value.file().format() == format
+                && text.equals(value.value().textValue());
+    }
+
+    private boolean isFrom(FileFormat format, String path) {
+        FileValue value = wanted.get(path);
+        return value != null && value.file().format() == format;
+    }
+
+    /** Elements of lists are left alone, because a list is replaced as a whole. */
+    private void matchNames() {
+        Map<String, String> pathByName = wanted.keySet().stream()
+                .filter(path -> !EntryPaths.isListElement(path))
+                .collect(Collectors.toMap(PropertyNames::of, path -> path, (first, second) -> second));
+        for (String path : stored.values().keySet()) {
+            String spelling = pathByName.get(PropertyNames.of(path));
+            if (spelling != null) {
+                move(spelling, path);
+            }
+        }
+    }
+
+    private void move(String from, String to) {
+        if (wanted.containsKey(from) && !stored.values().containsKey(from) && isFree(to)) {
+            wanted.put(to, wanted.remove(from).at(to));
+        }
+    }
+
+    private boolean isFree(String path) {
+        return !wanted.containsKey(path) && EntryPaths.conflict(path, wanted).isEmpty();
+    }
+
+    /** Empty for a value that has no such export, and therefore matches no line. */
+    private static List<Scalar> scalars(String path, JsonNode value) {
+        try {
+            ConfigLayer layer = new ConfigLayer("", Map.of(path, Bytes.utf8(value.toString())));
+            return MergedConfig.of(List.of(layer)).scalars();
+        } catch (UnrepresentableConfig tooLarge) {
+            return List.of();
+        }
+    }
+
+    private static Map<String, String> variables(List<Scalar> scalars) {
+        try {
+            return LineForms.variables(scalars);
+        } catch (UnrepresentableConfig ambiguous) {
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.parley.http.cli.config.files.format;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.node.config.ConfigException;
+import dev.parley.http.node.config.TextFile;
+import dev.parley.store.data.TextEncoding;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The file extensions that Parley reads. Within a layer, a later constant overrides an earlier one, which for YAML and properties is the order of Spring. */
+public enum FileFormat {
+    TOML,
+    JSON,
+    JSONC,
+    YAML,
+    YML,
+    PROPERTIES,
+    ENV;
+
+    /** As large as the largest export. */
+    public static final int BYTES_MAX = 8 << 20;
+
+    /** Bounds the memory that a parser needs for a file of many tiny lines or values. */
+    static final int ITEMS_MAX = 250_000;
+
+    static final String TOO_MANY = "the file has more than " + ITEMS_MAX + " lines, or keys and values";
+    static final int DEPTH_MAX = 100;
+    static final String TOO_DEEP = "values are nested more than " + DEPTH_MAX + " levels deep";
+    static final String NO_MAPPING = "the top level must be a mapping of keys to values";
+
+    /** In the indentation or beside a separator, where text copied from a web page has it. */
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("^ *+\u00a0|[:=]\u00a0|\u00a0=");
+
+    /** Dotenv files put their profile after the extension, as in {@code .env.production}. */
+    private static final Pattern INNER_ENV = Pattern.compile("\\.env(?=[.-].)", Pattern.CASE_INSENSITIVE);
+
+    public static Optional<FileFormat> of(String fileName) {
+        return ofExtension(fileName).or(() -> INNER_ENV.matcher(fileName).find() ? Optional.of(ENV) : Optional.empty());
+    }
+
+    /** The name without the part that names its format: {@code shop.prod} for both {@code shop.prod.json} and {@code shop.env.prod}. */
+    public static String stemOf(String fileName) {
+        return ofExtension(fileName)
+                .map(format -> fileName.substring(
+                        0, fileName.length() - format.extension().length()))
+                .orElseGet(() -> INNER_ENV.matcher(fileName).replaceFirst(""));
+    }
+
+    public static Optional<FileFormat> ofExtension(String fileName) {
+        String name = fileName.toLowerCase(Locale.ROOT);
+        return Arrays.stream(values())
+                .filter(format -> name.endsWith(format.extension()))
+                .findFirst();
+    }
+
+    /** All extensions, for messages. */
+    public static String extensions() {
+        return Arrays.stream(values()).map(FileFormat::extension).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** Includes the dot. */
+    public String extension() {
+        return "." + name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isJson() {
+        return this == JSON || this == JSONC;
+    }
+
+    /** Whether all values are strings. */
+    public boolean isUntyped() {
+        return this == PROPERTIES || this == ENV;
+    }
+
+    /** Whether Spring reads this format, so that a document can select profiles. */
+    public boolean hasProfileDocuments() {
+        return this == YAML || this == YML || this == PROPERTIES;
+    }
+
+    /**
+     * @return the documents of the file, in order
+     * @throws ConfigException when the content is malformed or exceeds a limit
+     */
+    public List<ObjectNode> parse(byte[] content, Diagnostics diagnostics) {
+        return parse(content, false, diagnostics);
+    }
+
+    /** @param expandsVariables whether the references in an env file are replaced */
+    public List<ObjectNode> parse(byte[] content, boolean expandsVariables, Diagnostics diagnostics) {
+        if (content.length > BYTES_MAX) {
+            throw diagnostics.error("the file is larger than " + (BYTES_MAX >> 20) + " MiB");
+        }
+        String text = this == PROPERTIES && isLatin1(content)
+                ? new String(content, StandardCharsets.ISO_8859_1)
+                : TextFile.decode(diagnostics.file(), content);
+        checkLines(text, diagnostics);
+        return switch (this) {
+            case TOML -> List.of(TomlFile.parse(text, diagnostics));
+            case JSON, JSONC -> JsonFile.parse(text, diagnostics);
+            case YAML, YML -> YamlFile.parse(text, diagnostics);
+            case PROPERTIES -> PropertiesFile.parse(text, diagnostics);
+            case ENV -> List.of(EnvFile.parse(text, expandsVariables, diagnostics));
+        };
+    }
+
+    private static void checkLines(String text, Diagnostics diagnostics) {
+        Iterator<String> lines = text.lines().iterator();
+        for (int number = 1; lines.hasNext(); number++) {
+            if (number > ITEMS_MAX) {
+                throw diagnostics.error(number, TOO_MANY);
+            }
+            if (NO_BREAK_SPACE.matcher(lines.next()).find()) {
+                diagnostics.warn(number, "a no-break space (U+00A0) is read as text, not as a space");
+            }
+        }
+    }
+
+    /** A file that announces a Unicode encoding must be valid in that encoding. */
+    private static boolean isLatin1(byte[] content) {
+        return TextEncoding.ofJson(content, 0, content.length) == TextEncoding.UTF_8
+                && TextEncoding.UTF_8.markBytes(content, 0, content.length) == 0
+                && !TextEncoding.isUtf8(content);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.parley.http.cli.config.files.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.coordination.json.ExactNumbers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** Reads JSON, with the comments and trailing commas that .NET allows. Numbers keep their digits, and a duplicate key is an error. */
+final class JsonFile {
+    private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(FileFormat.DEPTH_MAX)
+            .maxTokenCount(FileFormat.ITEMS_MAX)
+            .build();
+
+    private static final ObjectMapper JSON = ExactNumbers.mapper(JsonFactory.builder()
+                    .streamReadConstraints(LIMITS)
+                    .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+                    .build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private JsonFile() {}
+
+    static List<ObjectNode> parse(String text, Diagnostics diagnostics) {
+        try (JsonParser parser = JSON.createParser(text)) {
+            try {
+                return document(parser, diagnostics);
+            } catch (JsonProcessingException malformed) {
+                throw diagnostics.error(parser.currentLocation().getLineNr(), cause(malformed));
+            } catch (NumberFormatException tooLarge) {
+                throw diagnostics.error(parser.currentLocation().getLineNr(), "the number is out of range");
+            }
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private static List<ObjectNode> document(JsonParser parser, Diagnostics diagnostics) throws IOException {
+        JsonToken first = parser.nextToken();
+        if (first == null) {
+            return List.of();
+        }
+        if (first != JsonToken.START_OBJECT) {
+            throw diagnostics.error(parser.currentLocation().getLineNr(), FileFormat.NO_MAPPING);
+        }
+        ObjectNode document = JSON.readTree(parser);
+        if (parser.nextToken() != null) {
+            throw diagnostics.error(parser.currentLocation().getLineNr(), "more text follows the JSON object");
+        }
+        return List.of(document);
+    }
+
+    /** Jackson's message without its advice for programmers, and without the offending text, which may be part of a password. */
+    private static String cause(JsonProcessingException malformed) {
+        String message = malformed.getOriginalMessage();
+        if (malformed instanceof StreamConstraintsException && message.contains("nesting depth")) {
+            return FileFormat.TOO_DEEP;
+        }
+        if (malformed instanceof StreamConstraintsException && message.startsWith("Token count")) {
+            return FileFormat.TOO_MANY;
+        }
+        if (message.startsWith("Unrecognized token") || message.startsWith("Non-standard token")) {
+            return "expected a JSON value; text needs double quotes";
+        }
+        if (message.startsWith("Malformed numeric value")) {
+            return "the number is out of range";
+        }
+        return message.replaceFirst(
+                        "(?s)(: enable `| \\(not recognized as| \\((for \\w+ starting|start marker) at).*", "")
+                .replaceFirst("(?s) (\\('.' \\(code [^)]*\\)\\)|'.' \\(code [^)]*\\))", "")
+                .replaceFirst(", from `[^`]*`", "");
+    }
+}

@@ -1,0 +1,237 @@
+package dev.parley.http.cli.config.protection;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The subcommands of {@code parley config} that set, remove and list protections and freezes. */
+public final class ProtectionCommands {
+    private static final String PROTECTIONS = "/v1/config-protections";
+    private static final String FREEZES = "/v1/config-freezes";
+
+    private ProtectionCommands() {}
+
+    public static CommandLine addTo(CommandLine config, Terminal terminal) {
+        return config.addSubcommand(new Protect(terminal))
+                .addSubcommand(new Unprotect(terminal))
+                .addSubcommand(new ListProtections(terminal))
+                .addSubcommand(new Freeze(terminal))
+                .addSubcommand(new Unfreeze(terminal))
+                .addSubcommand(new ListFreezes(terminal));
+    }
+
+    private static String rules(JsonNode protection) {
+        List<String> rules = new ArrayList<>();
+        rules.add(ReviewText.approvals(protection.path("approvals").asInt(), protection.path("approvers")));
+        if (!protection.path("except").isEmpty()) {
+            rules.add("except for " + Fields.cell(protection.path("except")));
+        }
+        if (protection.path("staged").asBoolean()) {
+            rules.add("a roll-out whose first stage lasts at least "
+                    + protection.path("min_duration").asText());
+        }
+        return String.join("; ", rules);
+    }
+
+    /** A command that changes the protection or the freeze of a scope. */
+    abstract static class ScopedCommand extends AskingCommand {
+        @Mixin
+        ScopeOptions scope = new ScopeOptions();
+
+        ScopedCommand(Terminal terminal) {
+            super(terminal);
+        }
+
+        final void printWithWarnings(String text) {
+            ObjectNode result = scope.json();
+            scope.warnings(this).forEach(warning -> warn(result, warning));
+            print(result, text);
+        }
+    }
+
+    @Command(
+            name = "protect",
+            description =
+                    "Requires approvals or a roll-out for every change of a profile or prefix. Replaces its earlier protection.")
+    static final class Protect extends ScopedCommand {
+        @Option(
+                names = "--approvals",
+                paramLabel = "<count>",
+                description = "How many users other than the author must approve, 0 to 5. Default: 1.")
+        int approvals = 1;
+
+        @Option(
+                names = "--approvers",
+                converter = OneLine.class,
+                split = ",",
+                paramLabel = "<role>",
+                description =
+                        "An approver needs one of these roles. Default: anybody who may make the change can approve.")
+        List<String> approvers = new ArrayList<>();
+
+        @Option(
+                names = "--except",
+                converter = OneLine.class,
+                split = ",",
+                paramLabel = "<user>",
+                description = "These users, such as a pipeline, need no approvals.")
+        List<String> except = new ArrayList<>();
+
+        @Option(names = "--staged", description = "Requires a roll-out that begins with some of the clients.")
+        boolean isStaged;
+
+        @Option(
+                names = "--min-duration",
+                converter = OneLine.class,
+                paramLabel = "<duration>",
+                description = "With --staged, the shortest first stage. Default: ${DEFAULT-VALUE}.")
+        String minDuration = "1m";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        Protect(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            ObjectNode body =
+                    Endpoint.JSON.createObjectNode().put("approvals", approvals).put("staged", isStaged);
+            approvers.forEach(body.putArray("approvers")::add);
+            except.forEach(body.putArray("except")::add);
+            if (isStaged) {
+                body.put("min_duration", minDuration);
+            } else if (spec.commandLine().getParseResult().hasMatchedOption("--min-duration")) {
+                throw new ParameterException(spec.commandLine(), "--min-duration needs --staged");
+            }
+            ask("PUT", PROTECTIONS + scope.query(), body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+            printWithWarnings("protected " + scope.text() + ": " + rules(body));
+        }
+    }
+
+    @Command(name = "unprotect", description = "Removes the protection of a profile or prefix.")
+    static final class Unprotect extends ScopedCommand {
+        Unprotect(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            delete(PROTECTIONS + scope.query());
+            print(scope.json(), "removed the protection of " + scope.text());
+        }
+    }
+
+    @Command(name = "protections", description = "Lists the protections and what they require.")
+    static final class ListProtections extends AskingCommand {
+        ListProtections(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            print(
+                    get(PROTECTIONS).json().path("items"),
+                    Listing.lines(
+                            item -> ScopeOptions.textOf(item) + ": " + rules(item),
+                            "profile",
+                            "prefix",
+                            "approvals",
+                            "approvers",
+                            "except",
+                            "staged",
+                            "min_duration",
+                            "author"));
+        }
+    }
+
+    @Command(name = "freeze", description = "Refuses all changes of a profile or prefix, and pauses its roll-outs.")
+    static final class Freeze extends ScopedCommand {
+        @Option(
+                names = "--comment",
+                converter = FreeText.class,
+                paramLabel = "<text>",
+                description = "The reason, which is shown to users whose changes are refused.")
+        String comment = "";
+
+        Freeze(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String query = scope.query() + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
+            ask("PUT", FREEZES + query, new byte[0], Map.of());
+            printWithWarnings("froze " + scope.text());
+        }
+    }
+
+    @Command(name = "unfreeze", description = "Ends a freeze. Paused roll-outs stay paused until they are continued.")
+    static final class Unfreeze extends ScopedCommand {
+        Unfreeze(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            delete(FREEZES + scope.query());
+            print(scope.json(), "ended the freeze of " + scope.text());
+            pausedRollouts()
+                    .forEach(id -> note(
+                            "roll-out " + id + " is still paused; to resume it: parley config rollout continue " + id));
+        }
+
+        private List<String> pausedRollouts() {
+            try {
+                return get("/v1/config-rollouts")
+                        .json()
+                        .path("items")
+                        .valueStream()
+                        .filter(rollout -> rollout.path("state").asText().equals("paused"))
+                        .map(rollout -> rollout.path("id").asText())
+                        .toList();
+            } catch (CommandFailure unreadable) {
+                return List.of(); // The freeze has ended, so the user only misses the reminder.
+            }
+        }
+    }
+
+    @Command(name = "freezes", description = "Lists the freezes.")
+    static final class ListFreezes extends AskingCommand {
+        ListFreezes(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            print(
+                    get(FREEZES).json().path("items"),
+                    Listing.lines(ListFreezes::line, "profile", "prefix", "at", "author", "comment"));
+        }
+
+        private static String line(JsonNode freeze) {
+            return ScopeOptions.textOf(freeze) + "  since " + freeze.path("at").asText()
+                    + ReviewText.optional("  by ", freeze.path("author"))
+                    + ReviewText.optional("  ", freeze.path("comment"));
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.parley.http.cli.config.protection;
+
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.FreeText;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config review}: changes that wait for the approval of another user. */
+@Command(
+        name = "review",
+        description = "Lists, approves and rejects the changes that were requested with --review.",
+        synopsisSubcommandLabel = "COMMAND")
+public final class ReviewCommands extends CommandGroup {
+    private static final String REVIEWS = "/v1/config-reviews";
+
+    private ReviewCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new ReviewCommands())
+                .addSubcommand(new ListReviews(terminal))
+                .addSubcommand(new Show(terminal))
+                .addSubcommand(new Approve(terminal))
+                .addSubcommand(new Reject(terminal));
+    }
+
+    private static String path(String id) {
+        return REVIEWS + "/" + Endpoint.encodeName(id);
+    }
+
+    @Command(name = "list", aliases = "ls", description = "Lists the reviews that you may read, newest first.")
+    static final class ListReviews extends AskingCommand {
+        @Option(names = "--open", description = "Lists only the reviews that are waiting for approval.")
+        boolean isOpenOnly;
+
+        ListReviews(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            print(
+                    get(REVIEWS + (isOpenOnly ? "?state=open" : "")).json().path("items"),
+                    Listing.table(ReviewText::line, "id", "state", "at", "author", "approved_by", "comment", "paths"));
+        }
+    }
+
+    @Command(
+            name = "show",
+            aliases = "get",
+            description = "Prints a review with its stages and its old and new values.")
+    static final class Show extends AskingCommand {
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer review = get(path(id));
+            print(review, ReviewText.details(review.json()));
+        }
+    }
+
+    @Command(
+            name = "approve",
+            description = "Approves a review. The last required approval makes the change or starts its roll-out.")
+    static final class Approve extends AskingCommand {
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Approve(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer review = ask("POST", path(id) + ":approve", new byte[0], Map.of());
+            print(review, ReviewText.status(review.json()));
+        }
+    }
+
+    @Command(name = "reject", description = "Rejects a review, or withdraws your own.")
+    static final class Reject extends AskingCommand {
+        @Option(
+                names = "--comment",
+                converter = FreeText.class,
+                paramLabel = "<text>",
+                description = "The reason, which is kept with the review.")
+        String comment = "";
+
+        @Parameters(paramLabel = "<id>")
+        String id = "";
+
+        Reject(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
+            NodeAnswer review = ask("POST", path(id) + ":reject" + query, new byte[0], Map.of());
+            print(review, ReviewText.status(review.json()));
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.parley.http.cli.config.protection;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.config.files.JsonValues;
+import dev.parley.http.cli.shared.output.Fields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Describes reviews for people. An approver decides on the basis of this text, so the details shorten nothing, and they escape the characters
+ * with which an author could forge, hide or reorder a line.
+ */
+public final class ReviewText {
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+
+    private ReviewText() {}
+
+    /** Says who approved an item of the history or a roll-out, or which emergency it was made in. */
+    public static Optional<String> authorization(JsonNode change) {
+        List<String> parts = new ArrayList<>();
+        if (change.has("review")) {
+            parts.add("approved by " + Fields.cell(change.path("approved_by")) + " in review "
+                    + change.path("review").asText());
+        }
+        if (change.has("emergency")) {
+            parts.add("emergency" + optional(" declared by ", change.path("emergency_by"))
+                    + optional(": ", change.path("emergency")));
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
+    }
+
+    static String line(JsonNode review) {
+        int omitted = review.path("count").asInt() - review.path("paths").size();
+        return review.path("id").asText() + "  " + review.path("state").asText()
+                + optional("  by ", review.path("author"))
+                + "  " + Fields.cell(review.path("paths")) + (omitted > 0 ? " and " + omitted + " more" : "")
+                + optional("  ", review.path("comment"));
+    }
+
+    static String status(JsonNode review) {
+        String state = review.path("state").asText();
+        String outcome =
+                switch (state) {
+                    case "open" ->
+                        "still needs "
+                                + approvals(review.path("approvals_missing").asInt(), review.path("approver_roles"));
+                    case "applied" ->
+                        review.has("rollout")
+                                ? "started roll-out " + review.path("rollout").asText()
+                                : "was applied as revision "
+                                        + review.path("revision").asText();
+                    case "rejected" -> "was rejected" + optional(" by ", review.path("rejected_by"));
+                    default -> "is " + state;
+                };
+        return "review " + review.path("id").asText() + " " + outcome + optional(": ", review.path("reason"));
+    }
+
+    static String details(JsonNode review) {
+        List<String> lines = new ArrayList<>();
+        lines.add(status(review));
+        lines.add("requested by " + review.path("author").asText() + " at "
+                + review.path("at").asText() + optional(": ", review.path("comment")));
+        if (!review.path("approved_by").isEmpty()) {
+            lines.add("approved by " + Fields.cell(review.path("approved_by")));
+        }
+        lines.add(delivery(review));
+        review.path("changes").forEach(change -> lines.add("  " + change(change)));
+        if (!review.has("changes")) {
+            lines.add("to see the values, you need the permission read config on " + Fields.cell(review.path("paths")));
+        }
+        if (review.path("may_approve").asBoolean()) {
+            lines.add("to approve it: parley config review approve "
+                    + review.path("id").asText());
+        }
+        return lines.stream().map(ReviewText::escaped).collect(Collectors.joining("\n"));
+    }
+
+    private static String delivery(JsonNode review) {
+        if (review.path("stages").isEmpty()) {
+            return "for all clients at once";
+        }
+        return "in stages "
+                + review.path("stages").valueStream().map(ReviewText::stage).collect(Collectors.joining(" "))
+                + ", with the thresholds " + Fields.cell(review.path("stop_when"))
+                + optional(" and the health query ", review.path("healthy"));
+    }
+
+    /** A stage as {@code --stage} takes it. */
+    private static String stage(JsonNode stage) {
+        List<String> clients = new ArrayList<>();
+        String labels = stage.path("labels").asText();
+        if (labels.isEmpty() || stage.path("percent").asInt() < 100) {
+            clients.add(stage.path("percent") + "%");
+        }
+        if (!labels.isEmpty()) {
+            clients.add(labels);
+        }
+        return String.join(",", clients) + ":" + stage.path("for").asText();
+    }
+
+    private static String change(JsonNode change) {
+        String path = change.path("path").asText();
+        JsonNode current = change.path("current");
+        JsonNode value = change.path("value");
+        if (change.path("delete").asBoolean()) {
+            return "- " + path + (current.isMissingNode() ? "" : "  " + JsonValues.shown(current));
+        }
+        if (value.isMissingNode()) {
+            return "~ " + path; // A closed review no longer has its values.
+        }
+        if (current.isMissingNode()) {
+            return (change.has("current_omitted") ? "~ " + path + "  (not shown) -> " : "+ " + path + "  ")
+                    + JsonValues.shown(value);
+        }
+        List<String> oldSecrets = secrets(current);
+        List<String> newSecrets = secrets(value);
+        // If the change seals a value, the old value is probably the plain text of the secret.
+        String before = newSecrets.size() > oldSecrets.size() ? "(hidden)" : JsonValues.shown(current);
+        boolean changesSecret = !oldSecrets.isEmpty() && !oldSecrets.equals(newSecrets);
+        return "~ " + path + "  " + before + " -> " + JsonValues.shown(value)
+                + (changesSecret ? "  the secret changes" : "");
+    }
+
+    private static List<String> secrets(JsonNode value) {
+        if (value.isContainerNode()) {
+            return value.valueStream()
+                    .flatMap(member -> secrets(member).stream())
+                    .toList();
+        }
+        return SealedText.occursIn(value) ? List.of(value.asText()) : List.of();
+    }
+
+    private static String escaped(String line) {
+        return INVISIBLE.matcher(line).replaceAll(match -> "\\\\u%04x"
+                .formatted(match.group().codePointAt(0)));
+    }
+
+    static String approvals(int count, JsonNode roles) {
+        return count
+                + (count == 1 ? " approval" : " approvals")
+                + (roles.isEmpty() ? "" : " from " + Fields.cell(roles));
+    }
+
+    /** The text with its introduction, or nothing if the text is absent or empty. */
+    static String optional(String introduction, JsonNode text) {
+        return text.asText().isEmpty() ? "" : introduction + Fields.cell(text);
+    }
+}

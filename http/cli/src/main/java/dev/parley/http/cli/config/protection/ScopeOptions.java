@@ -1,0 +1,99 @@
+package dev.parley.http.cli.config.protection;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import picocli.CommandLine.Option;
+
+/** The part of the configuration that a protection or a freeze covers: some profiles, or one prefix. */
+final class ScopeOptions {
+    @Option(
+            names = {"--profile", "--profiles"},
+            converter = OneLine.class,
+            split = ",",
+            paramLabel = "<profile>",
+            description = "These profiles of all applications, with the base layers and schemas that feed them.")
+    private List<String> profiles = new ArrayList<>();
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "<prefix>",
+            description = "The paths with this prefix; \"\" is everything.")
+    private Optional<String> prefix = Optional.empty();
+
+    String query() {
+        if (profiles.isEmpty() == prefix.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "give either --profile or --prefix");
+        }
+        return prefix.map(text -> "?prefix=" + Endpoint.encode(text))
+                .orElseGet(() -> "?profiles=" + Endpoint.encode(String.join(",", profiles)));
+    }
+
+    ObjectNode json() {
+        ObjectNode json = Endpoint.JSON.createObjectNode();
+        prefix.ifPresentOrElse(
+                text -> json.put("prefix", text), () -> profiles.forEach(json.putArray("profiles")::add));
+        return json;
+    }
+
+    String text() {
+        return prefix.map(ScopeOptions::prefixText)
+                .orElseGet(() -> (profiles.size() == 1 ? "profile " : "profiles ") + String.join(", ", profiles));
+    }
+
+    /** The scope of a stored protection or freeze. */
+    static String textOf(JsonNode item) {
+        return item.has("profile")
+                ? "profile " + item.path("profile").asText()
+                : prefixText(item.path("prefix").asText());
+    }
+
+    private static String prefixText(String prefix) {
+        return prefix.isEmpty() ? "everything" : "prefix " + Fields.cell(TextNode.valueOf(prefix));
+    }
+
+    /** Looks for signs that the scope covers less than the user thinks. A mistyped name would otherwise leave production open. */
+    List<String> warnings(AskingCommand command) {
+        try {
+            return prefix.isPresent() ? prefixWarnings(command, prefix.get()) : profileWarnings(command);
+        } catch (CommandFailure unreadable) {
+            return List.of(); // The change has succeeded, and its author need not have the permission to read.
+        }
+    }
+
+    private List<String> profileWarnings(AskingCommand command) {
+        Set<String> known = new TreeSet<>();
+        for (JsonNode application : command.get("/v1/config-apps").json().path("applications")) {
+            application.path("profiles").forEach(profile -> known.add(profile.asText()));
+        }
+        return profiles.stream()
+                .filter(profile -> !known.contains(profile))
+                .map(profile -> "no application has the profile " + profile + " yet; check its spelling")
+                .toList();
+    }
+
+    private static List<String> prefixWarnings(AskingCommand command, String prefix) {
+        if (command.get("/v1/config?prefix=" + Endpoint.encode(prefix)).json().isEmpty()) {
+            return List.of("no entry has this prefix yet; check its spelling");
+        }
+        String layer = prefix.endsWith("/") ? prefix : prefix + "/";
+        if (LayerNames.isLayer(layer) && !LayerNames.profileOf(layer).equals(LayerNames.BASE)) {
+            return List.of("an application that reads " + layer
+                    + " can still be changed through its base and shared layers; --profile "
+                    + LayerNames.profileOf(layer) + " covers those too");
+        }
+        return List.of();
+    }
+}

@@ -1,5 +1,0 @@
-/** What the process was started with: its words, its environment and its standard streams. */
-@NullMarked
-package dev.parley.http.cli.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package dev.parley.http.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Colors;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.node.config.ConfigSources;
+import dev.parley.http.node.config.NodeConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.Option;
+
+/** {@code parley doctor}: what is wrong, and how to mend it. */
+@Command(
+        name = "doctor",
+        description =
+                "Says what is wrong with a cluster, or with the settings of a node, and how to mend it. Exit 1 when"
+                        + " something keeps it from working.")
+public final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
+    @Option(
+            names = "--config",
+            paramLabel = "<file>",
+            description =
+                    "Looks at this node.yaml, and whether a node could start with it here, instead of at a running"
+                            + " node.")
+    private Optional<Path> config = Optional.empty();
+
+    private boolean works = true;
+
+    public DoctorCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        List<Diagnosis> findings = config.map(this::ofFile).orElseGet(this::ofCluster);
+        works = findings.stream().noneMatch(finding -> finding.level() == Diagnosis.Level.ERROR);
+        if (form.isJson()) {
+            terminal.out().println(json(findings));
+        } else {
+            findings.forEach(finding -> terminal.out().println(text(finding, Colors.of(terminal))));
+        }
+    }
+
+    private static String text(Diagnosis finding, Colors colors) {
+        String level = finding.level().name().toLowerCase(Locale.ROOT);
+        return colors.state(String.format("%-8s", level)) + " " + finding.what()
+                + finding.remedy()
+                        .lines()
+                        .map(line -> System.lineSeparator() + " ".repeat(9) + line)
+                        .collect(Collectors.joining());
+    }
+
+    @Override
+    public int getExitCode() {
+        return works ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private List<Diagnosis> ofFile(Path file) {
+        var sources = new ConfigSources();
+        sources.fileOfNode(file);
+        sources.environment(terminal.environment());
+        NodeConfig node = NodeConfig.from(sources);
+        List<Diagnosis> findings = new ArrayList<>(ConfigCheck.of(node, sources.startsIn()));
+        findings.addAll(ExternalEnsembleCheck.of(node));
+        return findings;
+    }
+
+    private List<Diagnosis> ofCluster() {
+        JsonNode status = get("/v1/status").json();
+        endpoint.stayOnCurrentNode(terminal);
+        List<Diagnosis> conflicts = HistoryCheck.of(status);
+        if (!conflicts.isEmpty()) {
+            // The remedies for other findings assume one history, and could destroy the other.
+            return conflicts;
+        }
+        List<Diagnosis> findings = new ArrayList<>(ClusterCheck.of(
+                answer("/readyz"), status, answer("/v1/members?all=true&consistency=stale"), answer("/v1/access")));
+        findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
+        findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
+        findings.addAll(ProtectionGapCheck.of(this::answer));
+        findings.addAll(RoleOverlapCheck.of(answer("/v1/access/roles?consistency=stale")));
+        return findings;
+    }
+
+    /** A problem is an answer here, too. */
+    private JsonNode answer(String path) {
+        try {
+            return get(path).json();
+        } catch (CommandFailure refused) {
+            if (refused.status() == 0) {
+                throw refused;
+            }
+            return refused.problem();
+        }
+    }
+
+    private static ArrayNode json(List<Diagnosis> findings) {
+        ArrayNode all = Endpoint.JSON.createArrayNode();
+        for (Diagnosis finding : findings) {
+            all.addObject()
+                    .put("level", finding.level().name().toLowerCase(Locale.ROOT))
+                    .put("what", finding.what())
+                    .put("remedy", finding.remedy());
+        }
+        return all;
+    }
+}

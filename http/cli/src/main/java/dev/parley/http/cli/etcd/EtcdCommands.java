@@ -1,0 +1,315 @@
+package dev.parley.http.cli.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.ProgressLine;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.etcd.snapshot.DamagedSnapshot;
+import dev.parley.http.etcd.snapshot.SnapshotReader;
+import dev.parley.store.storage.DurableDirectories;
+import dev.parley.store.storage.PrivateFiles;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley import etcd} and {@code parley export etcd}. */
+public final class EtcdCommands {
+    private EtcdCommands() {}
+
+    public static CommandLine importing(Terminal terminal) {
+        return new CommandLine(new ImportGroup()).addSubcommand("etcd", new ImportEtcd(terminal));
+    }
+
+    public static CommandLine exporting(Terminal terminal) {
+        return new CommandLine(new ExportGroup()).addSubcommand("etcd", new ExportEtcd(terminal));
+    }
+
+    @Command(name = "import", description = "Copies keys from another store.", synopsisSubcommandLabel = "COMMAND")
+    static final class ImportGroup implements Runnable {
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        @Override
+        public void run() {
+            throw new ParameterException(spec.commandLine(), "a command is missing: etcd");
+        }
+    }
+
+    @Command(name = "export", description = "Writes keys for another store.", synopsisSubcommandLabel = "COMMAND")
+    static final class ExportGroup implements Runnable {
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        @Override
+        public void run() {
+            throw new ParameterException(spec.commandLine(), "a command is missing: etcd");
+        }
+    }
+
+    /** The access file is read for each request, so a token can be replaced during a long import. */
+    private static Gateway parley(Endpoint endpoint, Terminal terminal) {
+        return new HttpGateway(
+                "Parley", endpoint.nodes(terminal), Optional.empty(), () -> endpoint.withProof(terminal, Map.of()));
+    }
+
+    private static CommandFailure failure(MovingFailure failure) {
+        String why = String.valueOf(failure.getMessage());
+        return failure.mayPass()
+                ? new CommandFailure(ExitCode.UNAVAILABLE, why + "; run the command again when it does")
+                : new CommandFailure(ExitCode.FAILED, why);
+    }
+
+    @Command(
+            name = "etcd",
+            description = "Makes the keys and leases of Parley those of an etcd, and compares both. Exit 1 when they"
+                    + " differ. When it is broken off, run it again.")
+    static final class ImportEtcd extends AskingCommand {
+        @Option(names = "--from", paramLabel = "<url>", description = "The etcd, or several members with commas.")
+        String from = "";
+
+        @Option(
+                names = "--file",
+                paramLabel = "<file>",
+                description = "In place of it, what etcdctl snapshot save wrote.")
+        Path file = Path.of("");
+
+        @Option(names = "--prefix", paramLabel = "<prefix>", description = "Only keys that begin so.")
+        String prefix = "";
+
+        @Option(names = "--follow", description = "Goes on with every change, until Enter or Ctrl-C; then compares.")
+        boolean follow;
+
+        @Option(names = "--replace", description = "Also changes and deletes keys of Parley that are not as in etcd.")
+        boolean replace;
+
+        @Mixin
+        final EtcdOptions connection = new EtcdOptions();
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        private LeftBehind leftBehind = new LeftBehind(List.of(), List.of(), true);
+
+        ImportEtcd(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            boolean isFile = spec.commandLine().getParseResult().hasMatchedOption("--file");
+            if (isFile == !from.isEmpty()) {
+                throw new ParameterException(spec.commandLine(), "either --from or --file is needed");
+            }
+            if (isFile && follow) {
+                throw new ParameterException(spec.commandLine(), "a file cannot be followed");
+            }
+            try (var shown = new ProgressLine(terminal)) {
+                Import moving = new Import(parley(endpoint, terminal), new ToldOnScreen(shown), prefix);
+                if (follow) {
+                    follow(moving, source(), shown);
+                } else {
+                    SideBySide found = isFile ? copyFile(moving) : copyServer(moving, source());
+                    shown.end();
+                    tell(found);
+                }
+            } catch (MovingFailure failure) {
+                throw failure(failure);
+            } catch (DamagedSnapshot damaged) {
+                throw new CommandFailure(ExitCode.FAILED, file + " cannot be read: " + damaged.getMessage());
+            } catch (IOException failure) {
+                throw FileFailure.of(failure);
+            }
+        }
+
+        private Gateway source() {
+            Gateway etcd = connection.connect(from, terminal.environment());
+            leftBehind = LeftBehind.at(etcd);
+            return etcd;
+        }
+
+        private SideBySide copyFile(Import moving) throws IOException {
+            Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
+            try (SnapshotReader reader = SnapshotReader.open(file, scratch)) {
+                leftBehind = LeftBehind.in(reader);
+                SavedEtcd source = new SavedEtcd(reader);
+                if (!replace) {
+                    moving.requireNothingToLose(source);
+                }
+                return moving.copy(source);
+            }
+        }
+
+        private SideBySide copyServer(Import moving, Gateway etcd) throws IOException {
+            requireNothingToLose(moving, etcd);
+            return moving.copy(new RunningEtcd(etcd, prefix));
+        }
+
+        private void requireNothingToLose(Import moving, Gateway etcd) throws IOException {
+            if (!replace) {
+                moving.requireNothingToLose(new RunningEtcd(etcd, prefix));
+            }
+        }
+
+        /** The comparison is still to come when a signal ends the process, so the end waits for it. */
+        private void follow(Import moving, Gateway etcd, ProgressLine shown) throws IOException {
+            requireNothingToLose(moving, etcd);
+            var over = new AtomicBoolean();
+            var compared = new CompletableFuture<Integer>();
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(
+                            () -> {
+                                over.set(true);
+                                Runtime.getRuntime().halt(compared.join());
+                            },
+                            "compare-last"));
+            Thread.ofPlatform().daemon().name("await-enter").start(() -> awaitEnter(over));
+            int exitCode = ExitCode.INTERNAL;
+            try {
+                SideBySide found = moving.follow(etcd, over::get);
+                shown.end();
+                tell(found);
+                exitCode = ExitCode.OK;
+            } catch (MovingFailure failure) {
+                exitCode = told(failure(failure), shown);
+            } catch (CommandFailure different) {
+                exitCode = told(different, shown);
+            } finally {
+                terminal.out().flush();
+                compared.complete(exitCode);
+            }
+            System.exit(exitCode);
+        }
+
+        /** At once, because nobody else can say it when the process is ending. */
+        private int told(CommandFailure failure, ProgressLine shown) {
+            shown.end();
+            terminal.err().println(form.isJson() ? failure.problem() : "parley: " + failure.getMessage());
+            return failure.exitCode();
+        }
+
+        private void awaitEnter(AtomicBoolean over) {
+            try {
+                int read = terminal.in().read();
+                while (read >= 0 && read != '\n') {
+                    read = terminal.in().read();
+                }
+                if (read == '\n') {
+                    over.set(true);
+                }
+            } catch (IOException noInput) {
+                // Then only a signal ends it.
+            }
+        }
+
+        private void tell(SideBySide found) {
+            leftBehind.note("Parley").ifPresent(text -> note("parley: " + text));
+            if (!found.isEqual()) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "etcd has " + found.sourceText() + ", Parley has " + found.targetText() + ": "
+                                + String.join(", ", found.differences()));
+            }
+            print(leftBehind.addTo(json(found)), "equal: " + found.targetText());
+        }
+
+        private static ObjectNode json(SideBySide found) {
+            return Endpoint.JSON.createObjectNode().put("equal", true).put("both", found.targetText());
+        }
+    }
+
+    @Command(
+            name = "etcd",
+            description = "Writes the keys, leases and history of a running cluster as a snapshot of etcd.")
+    static final class ExportEtcd extends AskingCommand {
+        @Parameters(paramLabel = "<file>", description = "Where to; must not exist.")
+        Path file = Path.of("");
+
+        ExportEtcd(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            if (Files.exists(file)) {
+                throw new CommandFailure(ExitCode.FAILED, file + " is there already; nothing was written");
+            }
+            FileFailure.requireDirectoryFor(file);
+            Gateway parley = parley(endpoint, terminal);
+            Path partial = file.resolveSibling(file.getFileName() + ".partial");
+            try (var progress = new ProgressLine(terminal)) {
+                PrivateFiles.create(partial);
+                progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
+                try {
+                    parley.ask("/v3/maintenance/snapshot", "{}", pieces -> {
+                        write(pieces, partial);
+                        return true;
+                    });
+                    progress.reading("verifying", Files.size(partial));
+                    SnapshotReader.verify(partial);
+                    try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                        written.force(true);
+                    }
+                    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                    DurableDirectories.forceNameOf(file);
+                } finally {
+                    Files.deleteIfExists(partial);
+                }
+                progress.end();
+                long bytes = Files.size(file);
+                LeftBehind leftBehind = LeftBehind.at(parley);
+                leftBehind.note("etcd").ifPresent(text -> note("parley: " + text));
+                print(
+                        leftBehind.addTo(Endpoint.JSON
+                                .createObjectNode()
+                                .put("file", file.toString())
+                                .put("bytes", bytes)),
+                        "wrote " + bytes + " bytes; start an etcd from them with: etcdutl snapshot restore " + file
+                                + " --data-dir DIRECTORY");
+            } catch (MovingFailure failure) {
+                throw failure(failure);
+            } catch (IOException failure) {
+                throw FileFailure.of(failure);
+            }
+        }
+
+        /** Tells a disk that fails from a connection that does. */
+        private static void write(Iterator<JsonNode> pieces, Path file) {
+            try (OutputStream out = Files.newOutputStream(file)) {
+                while (pieces.hasNext()) {
+                    JsonNode message = pieces.next();
+                    if (message.has("error")) {
+                        throw new MovingFailure(message.at("/error/message").asText(), false);
+                    }
+                    out.write(Base64.getDecoder()
+                            .decode(message.at("/result/blob").asText()));
+                }
+            } catch (IOException disk) {
+                throw FileFailure.ofWrite(file, disk);
+            }
+        }
+    }
+}

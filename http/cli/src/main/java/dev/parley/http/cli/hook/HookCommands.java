@@ -1,0 +1,204 @@
+package dev.parley.http.cli.hook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.ColumnListing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley hook}: manages the webhooks to which the cluster posts events. */
+public final class HookCommands {
+    private HookCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return CommandGroup.group("hook", "Posts events to a chat or to another URL.")
+                .addSubcommand("put", new Put(terminal))
+                .addSubcommand("list", new ListHooks(terminal))
+                .addSubcommand("show", new Show(terminal))
+                .addSubcommand("delete", new Delete(terminal));
+    }
+
+    private static String target(String id) {
+        return "/v1/hooks/" + Endpoint.encodeName(id);
+    }
+
+    @Command(
+            name = "put",
+            aliases = "set",
+            description = "Creates or replaces a hook, and warns if it cannot be called.")
+    static final class Put extends AskingCommand {
+        @Parameters(paramLabel = "<hook>")
+        String id = "";
+
+        @Option(
+                names = "--url",
+                required = true,
+                converter = OneLine.class,
+                paramLabel = "<url>",
+                description = "Where events are posted. The nodes' setting hooks.hosts must list the host.")
+        String url = "";
+
+        @Option(
+                names = {"--event", "--events"},
+                converter = OneLine.class,
+                paramLabel = "<event>",
+                description =
+                        "The events to post, separated by commas. The default is every event about --profile or --prefix,"
+                                + " or without those, every event except config_changed.")
+        List<String> events = new ArrayList<>();
+
+        @Option(
+                names = {"--profile", "--profiles"},
+                converter = OneLine.class,
+                split = ",",
+                paramLabel = "<profile>",
+                description = "Only events about the configuration of these profiles, including their base layers.")
+        List<String> profiles = new ArrayList<>();
+
+        @Option(
+                names = "--prefix",
+                converter = OneLine.class,
+                paramLabel = "<prefix>",
+                description = "Only events about configuration paths with this prefix.")
+        String prefix = "";
+
+        @Option(
+                names = "--priority",
+                paramLabel = "<number>",
+                description = "0 to 1000. Hooks with a higher priority are called first.")
+        int priority;
+
+        Put(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            ObjectNode body = Endpoint.JSON.createObjectNode().put("url", url).put("priority", priority);
+            body.put("event", events.isEmpty() ? "*" : String.join(",", events));
+            profiles.forEach(profile -> body.withArrayProperty("profiles").add(profile));
+            if (!prefix.isEmpty()) {
+                body.put("prefix", prefix);
+            }
+            NodeAnswer saved = ask("PUT", target(id), body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+            ObjectNode result = Endpoint.JSON.createObjectNode();
+            saved.json().forEachEntry(result::set);
+            try {
+                JsonNode silence = get(target(id)).json().path("silent");
+                if (silence.isTextual()) {
+                    warn(result, "the hook will not be called. " + silence.asText());
+                }
+                unusedProfiles().forEach(profile -> warn(result, "no application has the profile " + profile + " yet"));
+            } catch (CommandFailure failure) {
+                warn(result, "the hook was saved, but could not be checked: " + failure.getMessage());
+            }
+            print(result, "hook " + id);
+        }
+
+        /** Finds likely typing mistakes. An empty or filtered list of applications is no evidence of one. */
+        private List<String> unusedProfiles() {
+            if (profiles.isEmpty()) {
+                return List.of();
+            }
+            JsonNode listing = get("/v1/config-apps").json();
+            List<String> used = listing.findValues("profiles").stream()
+                    .flatMap(JsonNode::valueStream)
+                    .map(JsonNode::asText)
+                    .toList();
+            return used.isEmpty() || listing.has("filtered")
+                    ? List.of()
+                    : profiles.stream()
+                            .filter(profile -> !used.contains(profile))
+                            .toList();
+        }
+    }
+
+    @Command(name = "list", aliases = "ls", description = "Lists the hooks with the results of their last calls.")
+    static final class ListHooks extends AskingCommand {
+        ListHooks(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            NodeAnswer answer = get("/v1/hooks");
+            if (form.isJson()) {
+                terminal.out().println(answer.text());
+            } else {
+                // The columns omit the URL, which for most chats is a secret.
+                print(
+                        answer.json()
+                                .path("hooks")
+                                .valueStream()
+                                .map(ListHooks::row)
+                                .toList(),
+                        ColumnListing.of("id", "event", "profiles", "prefix", "result"));
+            }
+        }
+
+        private static JsonNode row(JsonNode hook) {
+            ObjectNode row = Endpoint.JSON.createObjectNode();
+            hook.forEachEntry(row::set);
+            return row.put("result", result(hook));
+        }
+
+        private static String result(JsonNode hook) {
+            JsonNode last = hook.path("last_result");
+            if (hook.has("silent")) {
+                return "blocked: " + hook.path("silent").asText();
+            }
+            if (last.isMissingNode()) {
+                return "no result yet";
+            }
+            return last.has("error")
+                    ? "failed: " + last.path("error").asText()
+                    : "delivered at " + last.path("at").asText();
+        }
+    }
+
+    @Command(name = "show", aliases = "get", description = "Shows a hook with its URL and the result of its last call.")
+    static final class Show extends AskingCommand {
+        @Parameters(paramLabel = "<hook>")
+        String id = "";
+
+        Show(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            print(get(target(id)));
+        }
+    }
+
+    @Command(
+            name = "delete",
+            aliases = {"remove", "rm", "del"},
+            description = "Deletes a hook and discards its undelivered events.")
+    static final class Delete extends AskingCommand {
+        @Parameters(paramLabel = "<hook>")
+        String id = "";
+
+        Delete(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            delete(target(id));
+            print(Endpoint.JSON.createObjectNode().put("removed", id), "removed " + id);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package dev.parley.http.cli.kv;
+
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Parameters;
+
+/** The argument that names the input of a command: a file, or standard input. */
+final class InputFile {
+    @Parameters(arity = "0..1", paramLabel = "<file>", description = "Default, or with a dash: standard input.")
+    private Path file = Path.of("-");
+
+    /** @param what the content, for the prompt on a terminal */
+    InputStream open(Terminal terminal, String what) throws IOException {
+        if (!file.toString().equals("-")) {
+            return Files.newInputStream(file);
+        }
+        if (terminal.inKind() == StreamKind.TERMINAL) {
+            terminal.err().println("reading " + what + " from here; Ctrl-D ends it");
+        }
+        return terminal.in();
+    }
+}

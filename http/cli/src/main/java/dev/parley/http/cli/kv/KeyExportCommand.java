@@ -1,0 +1,66 @@
+package dev.parley.http.cli.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.request.PagedListing;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code parley kv export}: prints keys in the format of a bulk load.
+ *
+ * <p>The command reads a paged listing rather than {@code /v1/export}. That stream has no end marker, so on a connection that the node
+ * closes after the response, a truncated export would look complete. All pages of a listing show the same revision.
+ */
+@Command(
+        name = "export",
+        description =
+                "Prints the keys of one revision as lines of JSON, for parley kv load. Leases are not exported. The export is complete only if the exit code is 0.")
+public final class KeyExportCommand extends AskingCommand {
+    /** JSON needs six bytes for a control character, so a longer text might not fit into a line of a bulk load. */
+    private static final int TEXT_CHARS_MAX = 1_000_000;
+
+    @Option(names = "--revision", paramLabel = "<revision>", description = "Exports the keys as of this revision.")
+    long revision;
+
+    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Default: all keys.")
+    String prefix = "";
+
+    public KeyExportCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        String query = (prefix.isEmpty() ? "" : "&prefix=" + Endpoint.encode(prefix))
+                + (revision == 0 ? "" : "&revision=" + revision);
+        PagedListing.read(this, "/v1/kv?limit=1000" + query, items -> {
+            var lines = new StringBuilder();
+            items.forEach(item -> lines.append(line(item)).append('\n'));
+            terminal.out().print(lines);
+        });
+    }
+
+    private static ObjectNode line(JsonNode item) {
+        ObjectNode put = item.deepCopy();
+        put.retain("key", "key_base64", "value", "value_base64", "content_type");
+        if (!put.has("key_base64") && put.path("key").asText().indexOf('\0') >= 0) {
+            encode(put, "key");
+        }
+        if (put.path("value").asText().length() > TEXT_CHARS_MAX) {
+            encode(put, "value");
+        }
+        return Endpoint.JSON.createObjectNode().set("put", put);
+    }
+
+    private static void encode(ObjectNode put, String field) {
+        byte[] bytes = put.remove(field).asText().getBytes(StandardCharsets.UTF_8);
+        put.put(field + "_base64", Base64.getEncoder().encodeToString(bytes));
+    }
+}

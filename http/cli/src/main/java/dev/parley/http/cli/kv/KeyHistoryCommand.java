@@ -1,0 +1,61 @@
+package dev.parley.http.cli.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.ColumnListing;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley kv history}: who changed a key, when, and to what. */
+@Command(
+        name = "history",
+        description = "Lists the versions of a key, newest first, with revision, time, author, type and value.")
+public final class KeyHistoryCommand extends AskingCommand {
+    private static final int PAGE_SIZE = 1000;
+
+    @Option(names = "--limit", paramLabel = "<count>", description = "Lists at most this many versions.")
+    long limit = Long.MAX_VALUE;
+
+    @Parameters(paramLabel = "<key>")
+    String key = "";
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public KeyHistoryCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        requireCount(spec, "--limit", limit);
+        Listing versions = ColumnListing.of("revision", "at", "author", "type", "value");
+        long left = limit;
+        String before = "";
+        do {
+            JsonNode page = get("/v1/history/" + Endpoint.encode(key) + "?limit=" + Math.min(left, PAGE_SIZE) + before)
+                    .json();
+            if (!form.isJson()) {
+                page.path("items").forEach(KeyHistoryCommand::showBinaryValue);
+            }
+            print(page.path("items"), versions);
+            left -= page.path("items").size();
+            before = page.path("more").asBoolean()
+                    ? "&before=" + page.path("next").asText()
+                    : "";
+        } while (left > 0 && !before.isEmpty());
+    }
+
+    private static void showBinaryValue(JsonNode version) {
+        if (version instanceof ObjectNode fields && fields.has("value_base64")) {
+            fields.put("value", "base64:" + fields.path("value_base64").asText());
+        }
+    }
+}

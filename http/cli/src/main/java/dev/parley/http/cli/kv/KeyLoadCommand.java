@@ -1,0 +1,102 @@
+package dev.parley.http.cli.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code parley kv load}: sends lines of puts and deletes to {@code /v1/bulk}, one batch after the other. */
+@Command(
+        name = "load",
+        aliases = "import",
+        description =
+                "Loads keys from lines of JSON, such as those of parley kv export. Each line is applied or refused on its own. Exits with 0 only if every line was applied.")
+public final class KeyLoadCommand extends AskingCommand {
+    @Mixin
+    InputFile input = new InputFile();
+
+    private long applied;
+    private long refused;
+    private long unknown;
+
+    public KeyLoadCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        long finishedLines = 0;
+        try (InputStream stream = input.open(terminal, "the lines")) {
+            var batches = new LineBatches(stream);
+            for (byte[] batch = batches.next(); batch.length > 0; batch = batches.next()) {
+                send(batch, finishedLines);
+                finishedLines = batches.lines();
+            }
+        } catch (IOException unreadable) {
+            throw withProgress(FileFailure.of(unreadable), finishedLines);
+        } catch (CommandFailure failure) {
+            throw withProgress(failure, finishedLines);
+        }
+        print(
+                Endpoint.JSON
+                        .createObjectNode()
+                        .put("applied", applied)
+                        .put("refused", refused)
+                        .put("unknown", unknown),
+                totals());
+        if (refused + unknown > 0) {
+            throw new CommandFailure(
+                    unknown > 0 ? ExitCode.UNAVAILABLE : ExitCode.FAILED, "the load is incomplete: " + totals());
+        }
+    }
+
+    private void send(byte[] batch, long linesBefore) {
+        NodeAnswer response = ask("POST", "/v1/bulk", batch, Map.of("Content-Type", "application/x-ndjson"));
+        for (String line : response.text().lines().toList()) {
+            JsonNode result = Endpoint.readJson(line.getBytes(StandardCharsets.UTF_8));
+            if (result instanceof ObjectNode failed && failed.has("problem")) {
+                report(failed.put("line", linesBefore + failed.path("line").asLong()));
+            } else if (result.has("lines")) {
+                applied += result.path("applied").asLong();
+                refused += result.path("refused").asLong();
+                unknown += result.path("unknown").asLong();
+                return;
+            }
+        }
+        throw new CommandFailure(
+                ExitCode.UNAVAILABLE,
+                "the node's response broke off, so it is unknown which lines from line " + (linesBefore + 1)
+                        + " on were applied");
+    }
+
+    private void report(JsonNode failed) {
+        JsonNode problem = failed.path("problem");
+        String cause = Fields.cell(problem.has("detail") ? problem.path("detail") : problem.path("title"));
+        terminal.err().println(form.isJson() ? failed : "line " + failed.path("line") + ": " + cause);
+    }
+
+    private CommandFailure withProgress(CommandFailure failure, long finishedLines) {
+        if (finishedLines == 0) {
+            return failure;
+        }
+        failure.problem().put("finished_lines", finishedLines);
+        return failure.withMessage(failure.getMessage() + "; of the first " + finishedLines + " lines: " + totals());
+    }
+
+    private String totals() {
+        return applied + " applied, " + refused + " refused"
+                + (unknown > 0 ? ", " + unknown + " with an unknown outcome" : "");
+    }
+}

@@ -1,0 +1,323 @@
+package dev.parley.http.cli.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.failover.NodeResponse;
+import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.lease.ServiceRegistration;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.ColumnListing;
+import dev.parley.http.cli.shared.output.KeyValueLines;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.PagedListing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley kv}: keys, for people and scripts. */
+public final class KvCommands {
+    private KvCommands() {}
+
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new Group())
+                .addSubcommand("get", new Get(terminal))
+                .addSubcommand("put", new Put(terminal))
+                .addSubcommand("del", new Delete(terminal))
+                .addSubcommand("ls", new ListKeys(terminal))
+                .addSubcommand("watch", new Watch(terminal))
+                .addSubcommand("history", new KeyHistoryCommand(terminal))
+                .addSubcommand("txn", new TxnCommand(terminal))
+                .addSubcommand("export", new KeyExportCommand(terminal))
+                .addSubcommand("load", new KeyLoadCommand(terminal))
+                .addSubcommand("restore", new KeyRestoreCommand(terminal))
+                .addSubcommand("compact", new CompactCommand(terminal));
+    }
+
+    private static String path(String key) {
+        return "/v1/kv/" + Endpoint.encode(key);
+    }
+
+    @Command(name = "kv", description = "Reads and writes keys.", synopsisSubcommandLabel = "COMMAND")
+    static final class Group extends CommandGroup {}
+
+    @Command(name = "get", description = "Prints the value of a key, byte for byte. Exit 1 when there is none.")
+    static final class Get extends AskingCommand {
+        @Option(
+                names = "--prefix",
+                description =
+                        "Prints every key with this prefix, each followed by its value on the next line. Exits with 0 even if there is none.")
+        boolean prefix;
+
+        @Option(names = "--values-only", description = "With --prefix, prints only the values.")
+        boolean valuesOnly;
+
+        @Option(names = "--stale", description = "What this one node has, without asking the others.")
+        boolean stale;
+
+        @Option(names = "--revision", paramLabel = "<revision>", description = "The value as of this revision.")
+        long revision;
+
+        @Parameters(paramLabel = "<key>")
+        String key = "";
+
+        Get(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            String query = (stale ? "&consistency=stale" : "") + (revision > 0 ? "&revision=" + revision : "");
+            if (prefix) {
+                printPrefix(query);
+                return;
+            }
+            var answer = get(path(key) + query.replaceFirst("&", "?"));
+            if (form.isJson() || form.isTable()) {
+                print(item(answer), "");
+                return;
+            }
+            terminal.printBytes(answer.body());
+        }
+
+        private void printPrefix(String query) {
+            Listing table = ColumnListing.of("key", "mod_revision", "version", "value");
+            String range = key.isEmpty() ? "" : "&prefix=" + Endpoint.encode(key);
+            PagedListing.read(this, "/v1/kv?limit=1000" + range + query, items -> {
+                if (form.isJson() || form.isTable()) {
+                    print(items, table);
+                } else if (valuesOnly) {
+                    items.forEach(item -> KeyValueLines.printValue(terminal, item));
+                } else {
+                    items.forEach(item -> KeyValueLines.print(terminal, item));
+                }
+            });
+        }
+
+        private ObjectNode item(NodeAnswer answer) {
+            ObjectNode item = Endpoint.JSON.createObjectNode().put("key", key);
+            try {
+                item.put(
+                        "value",
+                        StandardCharsets.UTF_8
+                                .newDecoder()
+                                .decode(ByteBuffer.wrap(answer.body()))
+                                .toString());
+            } catch (CharacterCodingException binary) {
+                item.put("value_base64", Base64.getEncoder().encodeToString(answer.body()));
+            }
+            answer.header("Content-Type").ifPresent(type -> item.put("content_type", type));
+            number(item, "create_revision", answer.header("Parley-Create-Revision"));
+            number(item, "mod_revision", answer.header("ETag").map(NodeResponse::unquote));
+            number(item, "version", answer.header("Parley-Version"));
+            answer.header("Parley-Lease").ifPresent(lease -> item.put("lease", lease));
+            return item;
+        }
+
+        private static void number(ObjectNode item, String field, Optional<String> value) {
+            value.filter(text -> text.matches("\\d{1,18}")).ifPresent(text -> item.put(field, Long.parseLong(text)));
+        }
+    }
+
+    @Command(name = "put", aliases = "set", description = "Stores a value under a key and prints its revision.")
+    static final class Put extends AskingCommand {
+        @Option(
+                names = "--content-type",
+                converter = OneLine.class,
+                paramLabel = "<type>",
+                description = "Kept with the value; application/octet-stream by default.")
+        String contentType = "";
+
+        @Option(
+                names = "--ttl",
+                converter = OneLine.class,
+                paramLabel = "<duration>",
+                description = "The key goes by itself after this long.")
+        String ttl = "";
+
+        @Option(
+                names = "--keep-alive",
+                description =
+                        "With --ttl, keeps the key until you stop the command, and then deletes it. Use this to register a service.")
+        boolean keepAlive;
+
+        @Option(
+                names = "--lease",
+                converter = OneLine.class,
+                paramLabel = "<id>",
+                description = "Attaches the key to a lease, so that it is deleted when the lease ends.")
+        String lease = "";
+
+        @Mixin
+        IfRevision ifRevision = new IfRevision();
+
+        @Parameters(index = "0", paramLabel = "<key>")
+        String key = "";
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "<value>", description = "Without it: standard input.")
+        String value = "";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        Put(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            Map<String, String> headers = new HashMap<>();
+            headers.put("Content-Type", contentType.isEmpty() ? "application/octet-stream" : contentType);
+            ifRevision.addTo(headers);
+            if (!ttl.isEmpty() && !lease.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease exclude each other");
+            }
+            if (keepAlive && ttl.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "--keep-alive needs --ttl");
+            }
+            Duration life = keepAlive ? LeaseKeeper.duration("--ttl", ttl) : Duration.ZERO;
+            String query = (ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl))
+                    + (lease.isEmpty() ? "" : "?lease=" + Endpoint.encode(lease));
+            byte[] body = content(spec, 1, value);
+            if (keepAlive) {
+                new ServiceRegistration(endpoint, terminal, key, body, life)
+                        .keep(headers, answer -> print(answer, revision(answer)));
+            } else {
+                var answer = ask("PUT", path(key) + query, body, headers);
+                print(answer, revision(answer));
+            }
+        }
+
+        private static String revision(NodeAnswer answer) {
+            return answer.header("Parley-Revision").orElse("");
+        }
+    }
+
+    @Command(
+            name = "del",
+            aliases = {"delete", "rm", "remove"},
+            description = "Deletes a key and prints how many there were: 0 or 1.")
+    static final class Delete extends AskingCommand {
+        @Option(names = "--prefix", description = "Deletes all keys that begin so, and prints how many there were.")
+        boolean prefix;
+
+        @Parameters(paramLabel = "<key>")
+        String key = "";
+
+        Delete(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            if (prefix && key.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "with --prefix the key must not be empty");
+            }
+            String deleted = prefix
+                    ? delete("/v1/kv?prefix=" + Endpoint.encode(key))
+                            .json()
+                            .path("deleted")
+                            .asText()
+                    : delete(path(key)).header("Parley-Deleted").orElse("0");
+            print(Endpoint.JSON.createObjectNode().put("deleted", Long.parseLong(deleted)), deleted);
+        }
+    }
+
+    @Command(
+            name = "ls",
+            aliases = "list",
+            description = "Lists keys, one a line, in order; with --output, also their values.")
+    static final class ListKeys extends AskingCommand {
+        private static final int PAGE = 1000;
+
+        @Option(names = "--limit", paramLabel = "<count>", description = "At most so many.")
+        long limit = Long.MAX_VALUE;
+
+        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: every key.")
+        String prefix = "";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        ListKeys(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            requireCount(spec, "--limit", limit);
+            Listing keys = Listing.lines(item -> item.path("key").asText(), "key", "mod_revision", "version", "value");
+            long left = limit;
+            String after = "";
+            boolean more = true;
+            while (more) {
+                JsonNode page = page(Math.min(left, PAGE), after);
+                print(page.path("items"), keys);
+                left -= page.path("items").size();
+                after = page.path("next").asText("");
+                more = page.path("more").asBoolean() && left > 0;
+            }
+        }
+
+        private JsonNode page(long size, String after) {
+            String query = "?limit=" + size
+                    + (prefix.isEmpty() ? "" : "&prefix=" + Endpoint.encode(prefix))
+                    + (form.isJson() || form.isTable() ? "" : "&keys_only=true")
+                    + (after.isEmpty() ? "" : "&after=" + Endpoint.encode(after));
+            return get("/v1/kv" + query).json();
+        }
+    }
+
+    @Command(name = "watch", description = "Prints each change of a key as one line of JSON, as it happens.")
+    static final class Watch extends AskingCommand {
+        @Option(names = "--prefix", description = "Watches all keys that begin so.")
+        boolean prefix;
+
+        @Option(names = "--from", paramLabel = "<revision>", description = "Begins there; from now on without it.")
+        long from;
+
+        @Option(names = "--count", paramLabel = "<count>", description = "Ends after so many changes.")
+        long count = Long.MAX_VALUE;
+
+        @Parameters(paramLabel = "<key>")
+        String key = "";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
+
+        Watch(Terminal terminal) {
+            super(terminal);
+        }
+
+        @Override
+        public void run() {
+            requireCount(spec, "--count", count);
+            follow(
+                    "/v1/watch?" + (prefix ? "prefix=" : "key=") + Endpoint.encode(key),
+                    from,
+                    count,
+                    "mod_revision",
+                    "type",
+                    "key",
+                    "value");
+        }
+    }
+}

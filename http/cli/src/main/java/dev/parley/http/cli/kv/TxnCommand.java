@@ -1,0 +1,95 @@
+package dev.parley.http.cli.kv;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.KeyValueLines;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FileFailure;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.store.data.TextEncoding;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.Mixin;
+
+/** {@code parley kv txn}: runs a transaction that is written as JSON or as for etcdctl. */
+@Command(
+        name = "txn",
+        description =
+                "Compares and changes several keys atomically. The input is the JSON of POST /v1/txn, or the text of etcdctl txn:"
+                        + " comparisons, an empty line, operations on success, an empty line, operations on failure."
+                        + " Prints SUCCESS or FAILURE and the results. Exits with 1 if a comparison was false.")
+public final class TxnCommand extends AskingCommand implements IExitCodeGenerator {
+    /** The size of the largest request that a node accepts. */
+    private static final int INPUT_BYTES_MAX = 8 << 20;
+
+    @Mixin
+    InputFile input = new InputFile();
+
+    private int exitCode = ExitCode.OK;
+
+    public TxnCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public int getExitCode() {
+        return exitCode;
+    }
+
+    @Override
+    public void run() {
+        String text = readInput();
+        if (text.isBlank()) {
+            throw new CommandFailure(ExitCode.USAGE, "the transaction is empty");
+        }
+        boolean isJson =
+                text.stripLeading().startsWith("{") || text.stripLeading().startsWith("[");
+        String request = isJson ? text : EtcdctlTransaction.parse(text).toString();
+        NodeAnswer response = ask("POST", "/v1/txn", request.getBytes(StandardCharsets.UTF_8), JSON);
+        JsonNode outcome = response.json();
+        boolean succeeded = outcome.path("succeeded").asBoolean();
+        exitCode = succeeded ? ExitCode.OK : ExitCode.FAILED;
+        print(response, succeeded ? "SUCCESS" : "FAILURE");
+        if (!form.isJson() && !form.isTable()) {
+            outcome.path("results").forEach(this::printResult);
+        }
+    }
+
+    private String readInput() {
+        try (InputStream stream = input.open(terminal, "the transaction")) {
+            byte[] bytes = stream.readNBytes(INPUT_BYTES_MAX + 1);
+            if (bytes.length > INPUT_BYTES_MAX) {
+                throw new CommandFailure(
+                        ExitCode.USAGE, "a transaction can have at most 8 MiB; parley kv load has no such limit");
+            }
+            return TextEncoding.ofJson(bytes, 0, bytes.length).decode(bytes, 0, bytes.length);
+        } catch (CharacterCodingException malformed) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "the transaction is not UTF-8 text; write binary values as JSON with value_base64");
+        } catch (IOException unreadable) {
+            throw FileFailure.of(unreadable);
+        }
+    }
+
+    /** Prints, after an empty line, what the kv command of the same name would print. */
+    private void printResult(JsonNode result) {
+        terminal.out().println();
+        if (result.has("put")) {
+            terminal.out().println(result.at("/put/revision").asText());
+        } else if (result.has("delete")) {
+            terminal.out().println(result.at("/delete/deleted").asText());
+        } else if (result.at("/get/item").isObject()) {
+            KeyValueLines.print(terminal, result.at("/get/item"));
+        }
+        result.at("/range/items").forEach(item -> KeyValueLines.print(terminal, item));
+        if (result.at("/range/more").asBoolean()) {
+            terminal.err().println("parley: a range has more keys than the transaction returned");
+        }
+    }
+}

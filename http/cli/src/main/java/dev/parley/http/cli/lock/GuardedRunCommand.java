@@ -1,0 +1,79 @@
+package dev.parley.http.cli.lock;
+
+import dev.parley.http.cli.lease.LeaseKeeper;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley lock}: runs a program while a lock is held, so that it runs once in the cluster. */
+@Command(
+        name = "lock",
+        description =
+                "Runs a program while holding a lock, and exits as it does. A program whose lock is lost is ended."
+                        + " In its environment, PARLEY_FENCE is what a write sends as Parley-Fence, so that the store refuses it"
+                        + " when the lock is lost.")
+public final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerator {
+    @Mixin
+    LockAcquisition acquisition = new LockAcquisition();
+
+    @Option(
+            names = "--limit",
+            paramLabel = "<count>",
+            description = "Uses a semaphore instead of a lock, so that this many programs can run at once.")
+    @Nullable
+    Long limit;
+
+    @Option(
+            names = "--stop-timeout",
+            converter = OneLine.class,
+            paramLabel = "<duration>",
+            description = "The time between SIGTERM and SIGKILL, during which the lock is still held. Default: 30s")
+    String stopTimeout = "30s";
+
+    @Parameters(index = "0", converter = OneLine.class, paramLabel = "<lock>")
+    String name = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "<program>",
+            description = "With its arguments. Put -- before it.")
+    List<String> program = List.of();
+
+    private int exitCode = ExitCode.OK;
+
+    public GuardedRunCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public int getExitCode() {
+        return exitCode;
+    }
+
+    @Override
+    public void run() {
+        Duration gracePeriod = LeaseKeeper.duration("--stop-timeout", stopTimeout);
+        HeldGrant grant = acquisition.hold(endpoint, terminal, name, limit);
+        try {
+            exitCode = new LockedJob(name, grant, gracePeriod, terminal).run(program);
+        } catch (IOException notStarted) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, program.getFirst() + " cannot be run: " + notStarted.getMessage());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            exitCode = ExitCode.FAILED;
+        }
+    }
+}

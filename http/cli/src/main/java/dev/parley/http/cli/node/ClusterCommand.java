@@ -1,0 +1,218 @@
+package dev.parley.http.cli.node;
+
+import dev.parley.http.cli.cert.SecureNodes;
+import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.node.FreePorts;
+import dev.parley.http.node.LocalAddress;
+import dev.parley.http.node.config.ConfigSources;
+import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.Setting;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code parley cluster}: several nodes on this machine, each a process. */
+@Command(
+        name = "cluster",
+        description = "Runs a cluster on this machine, each node a process of its own. Prints a line for each, then"
+                + " ready. A node that dies is reported and not restarted. Started again with the same --data it"
+                + " continues.")
+public final class ClusterCommand implements Runnable {
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
+    private static final int NODES_MAX = 9;
+    private static final int PORT_MIN = 1024;
+
+    private final Terminal terminal;
+    private final List<NodeProcess> processes = new ArrayList<>();
+    private final Set<String> dead = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean stopping = new AtomicBoolean();
+    private final CountDownLatch allGone = new CountDownLatch(1);
+    private final AtomicInteger exitCode = new AtomicInteger(ExitCode.OK);
+
+    @Option(names = "--nodes", paramLabel = "<count>", description = "1 to 9. Default: ${DEFAULT-VALUE}")
+    private int nodes = 3;
+
+    @Option(
+            names = "--voters",
+            paramLabel = "<3 or 5>",
+            description =
+                    "Sets cluster.voters: the cluster promotes nodes until so many vote, and replaces voters that stay down."
+                            + " Default: the nodes that founded the cluster vote")
+    private Optional<Integer> voters = Optional.empty();
+
+    @Option(
+            names = "--port",
+            paramLabel = "<port>",
+            description = "Of the first node; the others follow upward. ZooKeeper's are 10000, 15000 and 20000 above,"
+                    + " or the next free ones. Default: ${DEFAULT-VALUE}, or the next free ones")
+    private int port = 7071;
+
+    @Option(names = "--data", paramLabel = "<path>", description = "Default: ${DEFAULT-VALUE}")
+    private Path data = Path.of("./data/cluster");
+
+    @Option(
+            names = "--secure",
+            description = "Turns on TLS, makes an administrator and enforces rights. Prints the curl line that works.")
+    private boolean secure;
+
+    @Option(names = "--log-format", paramLabel = "<text or json>", description = "Of the nodes' log files.")
+    private String logFormat = "text";
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    public ClusterCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public void run() {
+        if (nodes < 1 || nodes > NODES_MAX) {
+            throw new ParameterException(
+                    spec.commandLine(), "--nodes must be from 1 to " + NODES_MAX + ", was " + nodes);
+        }
+        if (port < PORT_MIN || port + nodes > 65_536) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--port must be from " + PORT_MIN + " to " + (65_536 - nodes) + ", was " + port);
+        }
+        if (voters.filter(count -> count != 3 && count != 5).isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--voters must be 3 or 5, was " + voters.get());
+        }
+        var layout =
+                ClusterLayout.in(data, nodes, firstPort(), voters.orElse(nodes)).onFreePorts();
+        Path secret = layout.secretFile(new SecureRandom());
+        Map<String, String> all = new TreeMap<>(Map.of(Setting.LOGGING_FORMAT.key(), logFormat));
+        all.put(
+                Setting.CONFIG_KEY_FILE.key(),
+                ClusterLayout.sealingKeyFile(data, new SecureRandom()).toString());
+        voters.ifPresent(count -> all.put(Setting.CLUSTER_VOTERS.key(), count.toString()));
+        Optional<SecureNodes> security = secure ? Optional.of(SecureNodes.in(data)) : Optional.empty();
+        security.map(SecureNodes::settings)
+                .ifPresent(told -> told.forEach((setting, value) -> all.put(setting.key(), value)));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll, "stop"));
+        var ready = new CountDownLatch(nodes);
+        List<NodeConfig> started = IntStream.rangeClosed(1, nodes)
+                .mapToObj(number -> start(layout, number, secret, all, ready))
+                .toList();
+        awaitQuietly(ready);
+        if (dead.isEmpty() && !stopping.get()) {
+            NodeConfig first = started.getFirst();
+            security.ifPresent(nodes -> nodes.enforce(first.http().advertiseUrl(), AccessFile.firstLine(secret)));
+            terminal.out().println("ready");
+            security.map(nodes -> nodes.hints(first)).ifPresent(hints -> hints.forEach(terminal.out()::println));
+        } else if (!stopping.get()) {
+            throw failed(String.join(", ", dead) + " ended before the cluster was ready; the logs are " + data
+                    + "/n*/parley.log");
+        }
+        awaitQuietly(allGone);
+        throw failed("every node has ended");
+    }
+
+    private CommandFailure failed(String sentence) {
+        exitCode.set(ExitCode.FAILED);
+        return new CommandFailure(ExitCode.FAILED, sentence);
+    }
+
+    /**
+     * @param all what every node is told
+     * @return the configuration of the node
+     */
+    private NodeConfig start(
+            ClusterLayout layout, int number, Path secret, Map<String, String> all, CountDownLatch ready) {
+        Map<String, String> settings = layout.settings(number, secret);
+        settings.putAll(all);
+        NodeConfig config = config(settings);
+        String name = layout.name(number);
+        var node = NodeProcess.start(name, settings, line -> {
+            if (line.startsWith("ready ")) {
+                ready.countDown();
+            } else {
+                terminal.err().println(name + ": " + line.replaceFirst("^parley: ", ""));
+            }
+        });
+        processes.add(node);
+        terminal.out()
+                .println(name + " pid=" + node.pid() + " url=" + config.http().advertiseUrl());
+        node.onExit(exitCode -> onExit(node, exitCode, ready));
+        return config;
+    }
+
+    /** The nodes read this environment, too, which may turn on TLS. */
+    private NodeConfig config(Map<String, String> settings) {
+        ConfigSources sources = new ConfigSources().environment(terminal.environment());
+        settings.forEach(sources::flag);
+        return NodeConfig.from(sources);
+    }
+
+    private void onExit(NodeProcess node, int exitCode, CountDownLatch ready) {
+        if (stopping.get()) {
+            return;
+        }
+        dead.add(node.name());
+        terminal.out().println(node.name() + " pid=" + node.pid() + " died exit=" + exitCode);
+        while (ready.getCount() > 0) {
+            ready.countDown();
+        }
+        if (dead.size() == nodes) {
+            allGone.countDown();
+        }
+    }
+
+    /** Ports that were asked for have to be free; else the nodes listen where there is room. */
+    private int firstPort() {
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--port")) {
+            int free = new FreePorts(FreePorts.HOST).row(port, nodes);
+            if (free != port) {
+                terminal.err()
+                        .println("parley: not all ports from " + port + " on are free; the nodes are at " + free
+                                + " and above");
+            }
+            return free;
+        }
+        IntStream.range(port, port + nodes)
+                .filter(http -> LocalAddress.isTaken(FreePorts.HOST, http))
+                .findFirst()
+                .ifPresent(taken -> {
+                    throw new CommandFailure(
+                            ExitCode.FAILED,
+                            "port " + taken + " is taken; choose others with --port (n" + (taken - port + 1)
+                                    + " listens there)");
+                });
+        return port;
+    }
+
+    private void stopAll() {
+        stopping.set(true);
+        processes.forEach(NodeProcess::stop);
+        processes.forEach(node -> node.join(STOP_WITHIN));
+        Runtime.getRuntime().halt(exitCode.get());
+    }
+
+    private static void awaitQuietly(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** In which form a command prints what it found, and how it tells how far it is. */
-@NullMarked
-package dev.parley.http.cli.output;
-
-import org.jspecify.annotations.NullMarked;

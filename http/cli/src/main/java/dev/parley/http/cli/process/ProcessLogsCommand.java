@@ -1,0 +1,50 @@
+package dev.parley.http.cli.process;
+
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ServerSentEvents;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley process logs}: the output of a process, from whichever node runs it. */
+@Command(name = "logs", description = "Prints the recent output of a process.")
+public final class ProcessLogsCommand extends AskingCommand {
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Keeps running, and prints new output as it appears.")
+    boolean follow;
+
+    @Option(
+            names = "--lines",
+            paramLabel = "<count>",
+            description = "How many recent lines to print, 0 to 1000. Default: 100")
+    int lines = 100;
+
+    @Option(
+            names = "--node",
+            converter = OneLine.class,
+            paramLabel = "<id>",
+            description = "Selects the instance on this node, if the process has several.")
+    String node = "";
+
+    @Parameters(converter = OneLine.class, paramLabel = "<name>")
+    String name = "";
+
+    public ProcessLogsCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        String path = "/v1/processes/" + Endpoint.encodeName(name) + "/logs?lines=" + lines
+                + (node.isEmpty() ? "" : "&node=" + Endpoint.encode(node))
+                + (follow ? "" : "&follow=false");
+        Listing output = Listing.lines(line -> line.path("text").asText(), "at", "stream", "text");
+        ServerSentEvents.read(endpoint, terminal, path, Long.MAX_VALUE, line -> print(List.of(line), output));
+    }
+}

@@ -1,0 +1,94 @@
+package dev.parley.http.cli.prove;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.failover.NodeResponse;
+import dev.parley.http.cli.prove.ProofCheck.Root;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LeaseId;
+import dev.parley.store.data.Version;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code parley prove}: checks what a node says of a key, without believing it. */
+@Command(
+        name = "prove",
+        description =
+                "Checks by hashes that a key has the value a node says. With a root that it printed earlier, also that"
+                        + " history was not rewritten since. Prints the root it holds for.")
+public final class ProveCommand extends AskingCommand {
+    @Option(
+            names = "--since",
+            converter = OneLine.class,
+            paramLabel = "<root>",
+            description = "A root this command printed; the history must go on from it.")
+    String since = "";
+
+    @Option(names = "--revision", paramLabel = "<revision>", description = "The value at this revision.")
+    Long revision = -1L;
+
+    @Parameters(paramLabel = "<key>")
+    String key = "";
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public ProveCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        String at = revision >= 0 ? "?revision=" + revision : "";
+        NodeAnswer answer = get("/v1/kv/" + Endpoint.encode(key) + at);
+        Version.Live version = version(answer);
+        JsonNode proof = get("/v1/proof?revision=" + version.modRevision()).json();
+        Root root = ProofCheck.inclusion(key, version, proof);
+        if (!since.isEmpty()) {
+            Root earlier = Root.parse(since)
+                    .orElseThrow(() -> new ParameterException(
+                            spec.commandLine(), "--since must be a root as this command prints it, was " + since));
+            ProofCheck.consistency(
+                    earlier,
+                    root,
+                    get("/v1/proof/consistency?from=" + earlier.revision() + "&to=" + root.revision())
+                            .json());
+        }
+        print(
+                Endpoint.JSON
+                        .createObjectNode()
+                        .put("key", key)
+                        .put("mod_revision", version.modRevision())
+                        .put("root", root.text()),
+                root.text());
+    }
+
+    private static Version.Live version(NodeAnswer answer) {
+        return new Version.Live(
+                number(answer, "Parley-Create-Revision"),
+                number(answer, "ETag"),
+                number(answer, "Parley-Version"),
+                answer.header("Parley-Lease").isPresent() ? number(answer, "Parley-Lease") : LeaseId.NONE,
+                answer.header("Content-Type").orElse(""),
+                Bytes.wrap(answer.body()));
+    }
+
+    private static long number(NodeAnswer answer, String header) {
+        String text = NodeResponse.unquote(answer.header(header).orElse(""));
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException malformed) {
+            throw new CommandFailure(ExitCode.FAILED, "not proven: " + header + " is no number");
+        }
+    }
+}

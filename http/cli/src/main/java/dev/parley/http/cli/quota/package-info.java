@@ -1,0 +1,5 @@
+/** {@code parley quota}: manages storage quotas. */
+@NullMarked
+package dev.parley.http.cli.quota;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,191 @@
+package dev.parley.http.cli.shared.child;
+
+import dev.parley.coordination.process.guard.ProcessGroup;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** A program or command that {@code run} or {@code lock} has started. Its {@link ProcessTree} does not outlive this JVM. */
+public final class ChildProcess implements AutoCloseable {
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STOP_POLL = Duration.ofMillis(20);
+
+    /** Limits from this value up are as good as unlimited, and are too many for two jobs to draw the same. */
+    private static final long JOB_MARK_MIN = 1L << 60;
+
+    private final ProcessTree tree;
+    private final ProcessGroup group;
+    private final CompletableFuture<Integer> exit;
+
+    private ChildProcess(long pid, CompletableFuture<Integer> exit, ProcessTree tree) {
+        this.tree = tree;
+        this.group = new ProcessGroup(pid, "", Optional.empty());
+        this.exit = exit;
+    }
+
+    /** The encoding in which Java passes variables to a child. It follows the locale. */
+    public static Charset environmentCharset() {
+        return Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
+    }
+
+    /** Starts a program in a session of its own, with the standard streams of {@code run}. */
+    public static ChildProcess program(List<String> words, Map<String, String> environment) throws IOException {
+        return inNewSession(words, environment, Redirect.INHERIT);
+    }
+
+    /** Starts a shell command. It has no standard input, which belongs to the program. */
+    public static ChildProcess shellCommand(String command, Map<String, String> environment) throws IOException {
+        return inNewSession(List.of("/bin/sh", "-c", command), environment, Redirect.from(new File("/dev/null")));
+    }
+
+    /**
+     * Starts a program in the process group of this JVM, where it can use the terminal and receives Ctrl-C.
+     *
+     * @param timeLeft gives the first timeout for {@link ProcessTree#killAfter}
+     */
+    public static ChildProcess job(List<String> words, Map<String, String> environment, Supplier<Duration> timeLeft)
+            throws IOException {
+        if (!Executables.exists(words.getFirst())) {
+            throw new IOException("there is no executable file of that name");
+        }
+        long mark = ThreadLocalRandom.current().nextLong(JOB_MARK_MIN, Long.MAX_VALUE);
+        ProcessBuilder builder = builder(withFileLockLimit(mark), words, environment);
+        // The name is unique because locks can be nested. A node would refuse a name that begins with PARLEY_.
+        String variable = "_PARLEY_LOCK_" + mark;
+        builder.environment().put(variable, "1");
+        var tree = new ProcessTree("bash", variable + "=1", OptionalLong.of(mark));
+        tree.killAfter(timeLeft.get());
+        if (!timeLeft.get().isPositive()) {
+            tree.close();
+            throw new IOException("its lock was lost before it could start");
+        }
+        return start(builder, tree, false);
+    }
+
+    /** Returns the words that run a program with this limit, or no words if the system does not allow that. */
+    private static List<String> withFileLockLimit(long limit) {
+        try (Stream<String> limits = Files.lines(Path.of("/proc/self/limits"))) {
+            boolean isAllowed = limits.anyMatch(line -> line.matches("Max file locks +\\S+ +unlimited .*"));
+            return Executables.findTool("prlimit")
+                    .filter(prlimit -> isAllowed)
+                    .map(prlimit -> List.of(prlimit, "--locks=" + limit + ":", "--"))
+                    .orElse(List.of());
+        } catch (IOException notLinux) {
+            return List.of();
+        }
+    }
+
+    private static ChildProcess inNewSession(List<String> words, Map<String, String> environment, Redirect input)
+            throws IOException {
+        String setsid = Executables.findTool("setsid")
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "run needs Linux, with sh and setsid"));
+        ProcessBuilder builder = builder(List.of(setsid), words, environment).redirectInput(input);
+        String mark = UUID.randomUUID().toString();
+        builder.environment().put(ProcessGroup.MARK, mark);
+        return start(builder, new ProcessTree("sh", ProcessGroup.MARK + "=" + mark, OptionalLong.empty()), true);
+    }
+
+    private static ProcessBuilder builder(List<String> wrapper, List<String> words, Map<String, String> environment) {
+        var builder = new ProcessBuilder(
+                        Stream.concat(wrapper.stream(), words.stream()).toList())
+                .inheritIO();
+        setEnvironment(builder.environment(), environment);
+        return builder;
+    }
+
+    private static ChildProcess start(ProcessBuilder builder, ProcessTree tree, boolean leadsSession)
+            throws IOException {
+        try {
+            // Like standard input, the caller's other descriptors belong to the program and not to shell commands.
+            if (builder.redirectInput().equals(Redirect.INHERIT) && InheritedDescriptors.exist()) {
+                var descriptors = new InheritedDescriptors();
+                long pid = descriptors.spawn(builder);
+                tree.setRoot(pid, leadsSession);
+                return new ChildProcess(pid, descriptors.onExit(pid), tree);
+            }
+            Process process = builder.start();
+            tree.setRoot(process.pid(), leadsSession);
+            return new ChildProcess(process.pid(), process.onExit().thenApply(Process::exitValue), tree);
+        } catch (IOException notStarted) {
+            tree.close();
+            throw notStarted;
+        }
+    }
+
+    /** Leaves inherited variables untouched, because writing one again would lose its bytes that are not valid in the locale. */
+    private static void setEnvironment(Map<String, String> inherited, Map<String, String> wanted) {
+        inherited.keySet().retainAll(wanted.keySet());
+        wanted.forEach((name, value) -> {
+            String former = System.getenv(name);
+            if (former == null || !(former.equals(value) || former.contains("\uFFFD"))) {
+                inherited.put(name, value);
+            }
+        });
+    }
+
+    public ProcessTree tree() {
+        return tree;
+    }
+
+    /** Runs the action when the first process has ended. */
+    public void whenExited(Runnable action) {
+        CompletableFuture<Void> unused = exit.thenRun(action);
+    }
+
+    public boolean hasExited() {
+        return exit.isDone();
+    }
+
+    /** As a shell shows it: 128 and the signal's number for a process that a signal ended. */
+    public int exitCode() {
+        return exit.join();
+    }
+
+    /** Signals the first process only: a server such as nginx tells its workers itself. */
+    public void signal(String name) {
+        if (!hasExited()) {
+            group.signalLeader(name);
+        }
+    }
+
+    /** Signals the whole group, and waits until all of it has ended, since a wrapper may end before the server that it started. */
+    public void stop(String signal, Duration timeout) {
+        tree.refresh();
+        group.signal(signal);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (group.isRunning()
+                && deadline - System.nanoTime() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(STOP_POLL.toNanos());
+        }
+    }
+
+    /** Kills whatever is left of the child. */
+    @Override
+    public void close() {
+        tree.kill();
+        // A process that belongs to another user or is blocked in the kernel must not keep the command from exiting.
+        exit.copy()
+                .completeOnTimeout(-1, KILL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        tree.close();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.parley.http.cli.shared.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.failover.ChangeFeed;
+import dev.parley.client.failover.RequestFailure;
+import dev.parley.client.failover.RequestTimeouts;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.output.WaitNotice;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** A command that asks a running node and prints what it says. */
+public abstract class AskingCommand extends PrintingCommand {
+    public static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
+
+    /** A watch outlasts an election or the restart of its only node, and ends if the cluster stays away for longer. */
+    private static final Duration RESUME_WITHIN = Duration.ofSeconds(30);
+
+    @Mixin
+    protected final Endpoint endpoint = new Endpoint();
+
+    protected AskingCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
+    public final NodeAnswer get(String path) {
+        return endpoint.get(terminal, path);
+    }
+
+    /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
+    public final NodeAnswer ask(String method, String path, byte[] body, Map<String, String> headers) {
+        return endpoint.ask(terminal, method, path, body, headers);
+    }
+
+    /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
+    public final NodeAnswer delete(String path) {
+        return ask("DELETE", path, new byte[0], Map.of());
+    }
+
+    /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
+    public final NodeAnswer post(String path, ObjectNode body) {
+        return ask("POST", path, body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+    }
+
+    /** The argument when there was one, if only an empty one; else what comes from standard input. */
+    public final byte[] content(CommandSpec spec, int position, String argument) {
+        if (spec.commandLine().getParseResult().hasMatchedPositional(position)) {
+            return argument.getBytes(StandardCharsets.UTF_8);
+        }
+        return terminal.readAll("the value");
+    }
+
+    /**
+     * Prints each change as it happens, as a line of JSON unless a table is asked for.
+     *
+     * @param path of a watch, encoded, with a query
+     * @param from the first revision; 0: from now on
+     * @param count ends after so many
+     * @param columns of the table
+     */
+    @SuppressWarnings("try") // the first change ends the wait early
+    public final void follow(String path, long from, long count, String... columns) {
+        Listing changes = Listing.lines(JsonNode::toString, columns);
+        long left = count;
+        try (var notice = WaitNotice.start(terminal, "changes; Ctrl-C stops watching");
+                var feed = new ChangeFeed(endpoint.failover(terminal), path + "&prev")) {
+            feed.open(Math.max(from, 0), RequestTimeouts.onePass(NodeRequest.ANSWERS_WITHIN));
+            while (left > 0) {
+                terminal.requireWritten();
+                JsonNode revision =
+                        feed.next(RequestTimeouts.within(RESUME_WITHIN)).orElseThrow();
+                List<JsonNode> events =
+                        revision.path("events").valueStream().limit(left).toList();
+                notice.close();
+                print(events, changes);
+                terminal.out().flush();
+                left -= events.size();
+            }
+        } catch (RequestFailure failure) {
+            throw FailureMessages.of(failure);
+        }
+    }
+
+    /** Prints a line to standard error, unless JSON output reserves that stream for a problem. */
+    public final void note(String line) {
+        if (!form.isJson()) {
+            terminal.err().println(line);
+        }
+    }
+
+    public static void requireCount(CommandSpec spec, String flag, long count) {
+        if (count < 1) {
+            throw new ParameterException(spec.commandLine(), flag + " must be 1 or more, was " + count);
+        }
+    }
+
+    /** Prints what was answered. @param text for people, when no form was chosen */
+    public final void print(NodeAnswer reply, String text) {
+        print(reply::text, reply::json, text);
+    }
+
+    /** Prints what was answered, for people a line for each field. */
+    protected final void print(NodeAnswer reply) {
+        print(reply::text, reply::json);
+    }
+
+    /** Prints the list that is in a field of an answer. With JSON it is the whole answer. */
+    protected final void print(NodeAnswer reply, String field, Listing listing) {
+        if (form.isJson()) {
+            terminal.out().println(reply.text());
+        } else {
+            print(reply.json().path(field), listing);
+        }
+    }
+
+    /** The flag by which a write depends on what was there. */
+    public static final class IfRevision {
+        private static final long NOT_GIVEN = -1;
+
+        @Option(
+                names = "--if-revision",
+                paramLabel = "<revision>",
+                description = "Only if it was last changed by this revision; 0: only if there is none.")
+        Long revision = NOT_GIVEN;
+
+        public void addTo(Map<String, String> headers) {
+            if (revision == 0) {
+                headers.put("If-None-Match", "*");
+            } else if (revision > 0) {
+                headers.put("If-Match", "\"" + revision + "\"");
+            }
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.parley.http.cli.shared.client;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.io.IOException;
+import java.util.function.Function;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that decide how a change of the configuration takes effect: at once, in stages, after a review, or as an emergency. */
+public final class ChangeOptions {
+    /**
+     * A pipeline has nobody watching, so a stage must produce evidence. A share rather than a count, because in a large fleet some client is
+     * always still restarting when a stage ends.
+     */
+    private static final String SILENT_DEFAULT = "50%";
+
+    @Mixin
+    private RolloutOptions rollout;
+
+    @Option(
+            names = "--review",
+            description = "Asks for approval instead of making the change, and prints the id of the review.")
+    private boolean isReview;
+
+    @Mixin
+    private EmergencyOption emergency = new EmergencyOption();
+
+    public ChangeOptions() {
+        this(SILENT_DEFAULT);
+    }
+
+    public ChangeOptions(String silentDefault) {
+        rollout = new RolloutOptions(silentDefault);
+    }
+
+    public boolean isReview() {
+        if (isReview && emergency.isGiven()) {
+            throw new CommandFailure(ExitCode.USAGE, "--review and --emergency exclude each other");
+        }
+        return isReview;
+    }
+
+    public boolean isStaged() {
+        return rollout.fields().isPresent();
+    }
+
+    /** Whether the change becomes a roll-out or a review, so that its result is an id instead of a revision. */
+    public boolean isDeferred() {
+        return isStaged() || isReview();
+    }
+
+    /** The path of the request that takes the {@link #body}. */
+    public String url() {
+        if (isReview()) {
+            return "/v1/config-reviews";
+        }
+        return isStaged() ? "/v1/config-rollouts" : "/v1/config-releases";
+    }
+
+    /** The item of a release's {@code changes} that sets a path. The value must be exactly one JSON value. */
+    public static ObjectNode entry(String path, byte[] value) {
+        try {
+            JsonNode json = Endpoint.JSON
+                    .readerFor(JsonNode.class)
+                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readValue(value);
+            return Endpoint.JSON.createObjectNode().put("path", path).set("value", json);
+        } catch (IOException malformed) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "the value must be JSON, in which a text has quotes; nothing was changed");
+        }
+    }
+
+    /** Adds the stages and the comment, if there are any, to the body of a release. */
+    public ObjectNode body(ObjectNode release, String comment) {
+        if (isReview) {
+            // A protection that requires a roll-out also requires this threshold.
+            rollout.defaultSilentTo(SILENT_DEFAULT);
+        }
+        rollout.fields().ifPresent(release::setAll);
+        return comment.isEmpty() ? release : release.put("comment", comment);
+    }
+
+    /**
+     * Sends a change. If a protection or a freeze refuses the change, the failure names the options that would help.
+     *
+     * @param request sends the change to the URL that it is given
+     */
+    public NodeAnswer send(String url, Function<String, NodeAnswer> request) {
+        try {
+            return request.apply(emergency.addTo(url));
+        } catch (CommandFailure failure) {
+            throw isReview ? explained(failure) : EmergencyOption.explained(explained(failure));
+        }
+    }
+
+    private CommandFailure explained(CommandFailure failure) {
+        return switch (failure.type()) {
+            case "needs-review" -> failure.withAdvice("To ask for approval, repeat the command with --review.");
+            case "needs-rollout" ->
+                failure.withAdvice(
+                        isStaged()
+                                ? "Adjust --stage, --rejected or --silent; parley config protections shows the rules."
+                                : "To roll the change out, add stages, such as --stage zone=a:10m.");
+            default -> failure;
+        };
+    }
+
+    /** Prints the revision of a release, or the id of a roll-out or review. */
+    public void printResult(AskingCommand command, NodeAnswer answer) {
+        command.print(answer, result(answer.json()));
+        noteNextStep(command, answer.json());
+    }
+
+    public String result(JsonNode answer) {
+        return answer.path(isDeferred() ? "id" : "revision").asText();
+    }
+
+    /** The id of a review looks like a revision, so the user is told that nothing has changed yet. */
+    public void noteNextStep(AskingCommand command, JsonNode answer) {
+        if (isReview) {
+            command.note(
+                    "nothing changes until the review is approved; approvers can read it with: parley config review show "
+                            + result(answer));
+        }
+    }
+}

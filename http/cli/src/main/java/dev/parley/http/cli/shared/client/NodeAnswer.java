@@ -1,0 +1,34 @@
+package dev.parley.http.cli.shared.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.client.failover.NodeResponse;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.io.IOException;
+import java.net.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** What a node answered that did what it was asked to. */
+public record NodeAnswer(HttpHeaders headers, byte[] body) {
+    public static NodeAnswer read(NodeResponse answer) throws IOException {
+        return new NodeAnswer(answer.headers(), answer.stream().readAllBytes());
+    }
+
+    public Optional<String> header(String name) {
+        return headers.firstValue(name);
+    }
+
+    public String text() {
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
+    /** @throws CommandFailure when it is none, as another program than a node may answer */
+    public JsonNode json() {
+        try {
+            return Endpoint.JSON.readTree(body);
+        } catch (IOException malformed) {
+            throw new CommandFailure(ExitCode.FAILED, "the answer is not JSON; is it a Parley node that answers?");
+        }
+    }
+}

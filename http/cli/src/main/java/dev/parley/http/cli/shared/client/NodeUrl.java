@@ -1,0 +1,41 @@
+package dev.parley.http.cli.shared.client;
+
+import dev.parley.coordination.outgoing.UrlHost;
+import java.net.URI;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Where a node is, as people write it: a URL, or host and port as for other stores. */
+public record NodeUrl(URI uri) {
+    public static final String DEFAULT = "http://127.0.0.1:7070";
+
+    private static final Pattern HOST_AND_PORT = Pattern.compile("[^/\\s]+:\\d{1,5}/*");
+
+    /** Empty when it is neither. */
+    public static Optional<NodeUrl> parse(String given) {
+        String url = HOST_AND_PORT.matcher(given).matches() ? "http://" + given : given;
+        try {
+            var uri = URI.create(url.replaceFirst("/+$", ""));
+            boolean isHttp =
+                    String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT).matches("https?");
+            return isHttp && UrlHost.of(uri).isPresent() ? Optional.of(new NodeUrl(uri)) : Optional.empty();
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    public boolean isTls() {
+        return "https".equalsIgnoreCase(uri.getScheme());
+    }
+
+    /** @param path encoded already */
+    public URI at(String path) {
+        return URI.create(uri + path);
+    }
+
+    @Override
+    public String toString() {
+        return uri.toString();
+    }
+}

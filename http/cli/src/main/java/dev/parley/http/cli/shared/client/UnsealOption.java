@@ -1,0 +1,41 @@
+package dev.parley.http.cli.shared.client;
+
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** The option {@code --unseal} of the commands that write configuration values. */
+public final class UnsealOption {
+    @Option(names = "--unseal", description = "Allows plain text to replace a secret.")
+    boolean isGiven;
+
+    /**
+     * Sends a change. The parameter {@code unseal} is added only after a node has asked for it, because earlier releases do not know it.
+     *
+     * @param request sends the change to the URL that it is given
+     */
+    public NodeAnswer send(String url, Function<String, NodeAnswer> request) {
+        try {
+            return request.apply(url);
+        } catch (CommandFailure failure) {
+            if (!isRefusal(failure)) {
+                throw failure;
+            }
+            if (!isGiven) {
+                throw explained(failure, "insist with --unseal");
+            }
+            return request.apply(url + (url.contains("?") ? "&" : "?") + "unseal=true");
+        }
+    }
+
+    public static boolean isRefusal(CommandFailure failure) {
+        return failure.type().equals("would-unseal");
+    }
+
+    /** @param alternative how to store the plain text anyway */
+    public static CommandFailure explained(CommandFailure refusal, String alternative) {
+        return refusal.withMessage(refusal.problem().path("path").asText()
+                + " would replace a secret with plain text; store the value with parley config set --secret, or "
+                + alternative + "; nothing was changed");
+    }
+}

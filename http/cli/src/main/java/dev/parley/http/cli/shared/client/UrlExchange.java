@@ -1,0 +1,162 @@
+package dev.parley.http.cli.shared.client;
+
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.NodeTransport;
+import dev.parley.http.cli.shared.output.WaitNotice;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.net.http.HttpHeaders;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import javax.net.ssl.SSLException;
+
+/** One request on an {@link HttpURLConnection}, and the words in which the command line reports its failure. */
+public final class UrlExchange implements NodeTransport.Exchange {
+    static final String START_HINT = "; start one with parley dev, or name one with --endpoint";
+
+    private final NodeUrl node;
+    private final ClientRequest request;
+    private final HttpURLConnection connection;
+    private final Function<String, WaitNotice> notices;
+    private volatile WaitNotice notice = WaitNotice.none();
+    private volatile int status;
+    private boolean sent;
+    private boolean cancelled;
+
+    UrlExchange(
+            NodeUrl node, ClientRequest request, HttpURLConnection connection, Function<String, WaitNotice> notices) {
+        this.node = node;
+        this.request = request;
+        this.connection = connection;
+        this.notices = notices;
+    }
+
+    @Override
+    public NodeTransport.Head send() throws IOException {
+        try {
+            notice = notices.apply((node.isTls() ? "a TLS connection to " : "a connection to ") + node);
+            connection.connect();
+            notice.close();
+            if (!beginSending()) {
+                connection.disconnect();
+                throw new IOException("the request was abandoned before it had a connection");
+            }
+            notice = notices.apply(node + " to respond to " + request.method() + " "
+                    + request.target().split("\\?", 2)[0]);
+            if (connection.getDoOutput()) {
+                connection.getOutputStream().write(request.body());
+            }
+            status = connection.getResponseCode();
+        } finally {
+            notice.close();
+        }
+        if (status < 0) {
+            throw new IOException("the response is not HTTP");
+        }
+        InputStream body = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
+        return new NodeTransport.Head(
+                status, headers(), disconnectingAtEnd(body == null ? InputStream.nullInputStream() : body));
+    }
+
+    /**
+     * If a server closes the connection without saying so, the JDK pools that connection, and the next request fails on it. {@link #close}
+     * runs in the background, which is too late to prevent that.
+     */
+    private InputStream disconnectingAtEnd(InputStream body) {
+        return new FilterInputStream(body) {
+            private boolean ended;
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = ended ? -1 : super.read(buffer, offset, length);
+                if (count < 0) {
+                    ended = true;
+                    connection.disconnect();
+                }
+                return count;
+            }
+        };
+    }
+
+    private HttpHeaders headers() {
+        Map<String, List<String>> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        connection.getHeaderFields().forEach((name, values) -> {
+            // The status line has no name.
+            if (name != null) {
+                fields.put(name, values);
+            }
+        });
+        return HttpHeaders.of(fields, (name, value) -> true);
+    }
+
+    private synchronized boolean beginSending() {
+        sent = !cancelled;
+        return sent;
+    }
+
+    @Override
+    public synchronized boolean cancelIfUnsent() {
+        cancelled = true;
+        return !sent;
+    }
+
+    @Override
+    public void close() {
+        notice.close();
+        connection.disconnect();
+    }
+
+    @Override
+    public String describe(IOException failure) {
+        if (cancelIfUnsent()) {
+            return describeUnreachable(node, failure);
+        }
+        if (status < 0) {
+            return "what answers at " + node + " does not speak HTTP" + tlsHint(node);
+        }
+        return failure instanceof SocketTimeoutException
+                ? node + " did not answer in time"
+                : "the connection to " + node + " ended before the answer did" + (status == 0 ? tlsHint(node) : "");
+    }
+
+    /** A node that requires TLS closes a plain connection without a response. */
+    private static String tlsHint(NodeUrl node) {
+        return node.isTls()
+                ? ""
+                : " (if the node requires TLS, use https://" + node.uri().getRawAuthority() + ")";
+    }
+
+    public static String describeUnreachable(NodeUrl node, IOException unreachable) {
+        return switch (unreachable) {
+            case UnknownHostException unknown ->
+                "no host is known by the name in " + node + "; name a node with --endpoint";
+            case SSLException noTls ->
+                "no TLS connection to " + node + " (" + noTls.getMessage()
+                        + "); PARLEY_CA_FILE names the authority of its"
+                        + " certificate, and a node without one speaks plain http://";
+            case SocketTimeoutException timeout
+            when node.isTls() && !isThrownIn(timeout, "doConnect") ->
+                "no TLS connection to " + node + " (the handshake timed out); the node"
+                        + " may be overloaded, paused or unreachable";
+            case SocketException broken
+            when node.isTls() && isThrownIn(broken, "startHandshake") ->
+                "no TLS connection to " + node
+                        + " (the connection was closed during the handshake); check the node's log";
+            default -> "no node answers at " + node + START_HINT;
+        };
+    }
+
+    /** {@link HttpsURLConnection} connects and shakes hands in one call, so only the stack tells which of the two failed. */
+    private static boolean isThrownIn(IOException failure, String method) {
+        return Arrays.stream(failure.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals(method));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.parley.http.cli.shared.terminal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** A command that did not succeed. The message is one sentence for the person who typed it. */
+public final class CommandFailure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final int exitCode;
+
+    private final ObjectNode problem;
+
+    public CommandFailure(int exitCode, String message) {
+        this(exitCode, message, JsonNodeFactory.instance.objectNode().put("title", message));
+    }
+
+    /** @param problem the same for programs, in the form of RFC 9457 */
+    public CommandFailure(int exitCode, String message, ObjectNode problem) {
+        super(message);
+        this.exitCode = exitCode;
+        this.problem = problem;
+    }
+
+    /** One of {@link ExitCode}. */
+    public int exitCode() {
+        return exitCode;
+    }
+
+    /** The HTTP status, if it was a node that refused; else 0. */
+    public int status() {
+        return problem.path("status").asInt();
+    }
+
+    /** The name of the node's problem type, such as {@code frozen}; empty if the failure did not come from a node. */
+    public String type() {
+        String urn = problem.path("type").asText();
+        return urn.substring(urn.lastIndexOf(':') + 1);
+    }
+
+    /** The same failure with a further line that says what the user can do. */
+    public CommandFailure withAdvice(String advice) {
+        return withMessage(getMessage() + "\n  " + advice);
+    }
+
+    /** The same failure in words that fit the command better. */
+    public CommandFailure withMessage(String message) {
+        return new CommandFailure(exitCode, message, problem);
+    }
+
+    /** The same failure, for a file that the user has named in an environment variable. */
+    public CommandFailure fromVariable(String variable) {
+        return new CommandFailure(exitCode, getMessage() + " (named by " + variable + ")");
+    }
+
+    /** What a command with {@code --json} prints. */
+    public ObjectNode problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,32 @@
+package dev.parley.http.cli.shared.terminal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** What is at the other end of a standard stream. Java tells only whether input and output are both a terminal. */
+public enum StreamKind {
+    TERMINAL,
+    /** Another process. */
+    PIPE,
+    /** A file, or what cannot be told. */
+    OTHER;
+
+    /** @param descriptor 0 is standard input, 1 standard output */
+    public static StreamKind of(int descriptor) {
+        try {
+            return ofTarget(Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+                    .toString());
+        } catch (IOException unknown) {
+            return OTHER;
+        }
+    }
+
+    static StreamKind ofTarget(String target) {
+        if (target.startsWith("pipe:") || target.startsWith("socket:")) {
+            return PIPE;
+        }
+        boolean isTerminal = target.matches("/dev/(pts/\\d+|tty.*|console)");
+        return isTerminal ? TERMINAL : OTHER;
+    }
+}

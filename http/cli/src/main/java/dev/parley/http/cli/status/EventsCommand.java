@@ -1,0 +1,69 @@
+package dev.parley.http.cli.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.ColumnListing;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ServerSentEvents;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code parley events}: what has happened in the cluster and on the node that is asked. */
+@Command(
+        name = "events",
+        description = "Lists recent events, such as a node that left or a process that failed. The oldest comes first.")
+public final class EventsCommand extends AskingCommand {
+    private static final int PAGE_SIZE = 1000;
+
+    @Option(
+            names = "--category",
+            converter = OneLine.class,
+            paramLabel = "<category>",
+            description =
+                    "Only events of one category: cluster, leadership, processes, integrity, system, hooks or queue.")
+    String category = "";
+
+    @Option(
+            names = {"-f", "--follow"},
+            description = "Keeps running, and prints new events as they happen.")
+    boolean follow;
+
+    @Option(names = "--count", paramLabel = "<count>", description = "Exits after this many events.")
+    long count = Long.MAX_VALUE;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    public EventsCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public void run() {
+        requireCount(spec, "--count", count);
+        Listing listing = ColumnListing.of("at", "node", "name", "data");
+        String path = "/v1/events?limit=" + PAGE_SIZE
+                + (category.isEmpty() ? "" : "&category=" + Endpoint.encode(category.toLowerCase(Locale.ROOT)));
+        if (follow) {
+            ServerSentEvents.read(endpoint, terminal, path, count, event -> print(List.of(event), listing));
+            return;
+        }
+        long left = count;
+        String after = "";
+        List<JsonNode> events;
+        do {
+            JsonNode page = get(path + after).json();
+            events = page.path("events").valueStream().limit(left).toList();
+            print(events, listing);
+            left -= events.size();
+            after = "&after=" + Endpoint.encode(page.path("next").asText());
+        } while (events.size() == PAGE_SIZE);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.parley.http.cli.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.server.TestServer;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The permissions that a command derives from a name cover nothing of anybody else. */
+final class NewAppCommandTest {
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final TestServer server = TestServer.start();
+    private int files;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void upgrade() {
+        server.node().useNewestFormat();
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private int run(String... words) {
+        printed.reset();
+        var terminal = Terminal.of(
+                InputStream.nullInputStream(),
+                StreamKind.OTHER,
+                new StandardOutput(printed, StreamKind.OTHER),
+                printed,
+                Map.of("PARLEY_ENDPOINT", "127.0.0.1:" + server.port()));
+        return new CommandTree(terminal).run(words);
+    }
+
+    private int create(String... words) {
+        Stream<String> out =
+                Stream.of("--out", directory.resolve("token" + files++).toString());
+        return run(Stream.concat(Stream.of(words), out).toArray(String[]::new));
+    }
+
+    private boolean may(String user, String permission) {
+        return server.get("/v1/access/check?user=" + user + "&permission=" + permission.replace(" ", "%20"))
+                .json()
+                .required("allowed")
+                .asBoolean();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders orders-api-v2 orders-api", "orders-api orders-api-v2 orders"})
+    void applicationsWithSimilarNamesShareNothing(String order) {
+        for (String name : order.split(" ", -1)) {
+            assertEquals(ExitCode.OK, create("app", "new", name), printed::toString);
+        }
+        for (String permission : List.of(
+                "write key orders-api/7",
+                "read config orders-api/db",
+                "write lock orders-api",
+                "write process orders-api-sync",
+                "read ledger orders-api-zone")) {
+            assertTrue(may("orders-api", permission), permission);
+            assertFalse(may("orders", permission), permission);
+        }
+        assertFalse(may("orders-api", "write process orders-api-v2"));
+        assertFalse(may("orders", "write key orders-later/7"));
+        for (String permission : List.of("write key orders/7", "write lock orders-apis", "write lock orders-all")) {
+            assertTrue(may("orders", permission), permission);
+        }
+        run("doctor");
+        assertFalse(printed.toString().contains("also covers"), printed::toString);
+    }
+
+    @Test
+    void theDoctorNamesOverlappingRolesOfEarlierReleases() {
+        create("app", "new", "orders-api", "--profile", "prod");
+        run("role", "put", "app-orders", "write key orders/*", "read config orders-*");
+        run("doctor");
+        assertTrue(
+                printed.toString().contains("the role app-orders also covers the names of orders-api"),
+                printed::toString);
+    }
+
+    @Test
+    void theNameOfAnotherApplicationOrUserIsRefused() {
+        create("app", "new", "orders", "--profile", "prod");
+        assertEquals(ExitCode.FAILED, create("app", "new", "orders.prod"));
+        assertFalse(may("orders.prod", "write key orders.prod/7"));
+        assertEquals(ExitCode.OK, create("app", "new", "orders", "--profile", "prod"), printed::toString);
+
+        run("user", "put", "ann", "root");
+        assertEquals(ExitCode.FAILED, create("app", "new", "ann"));
+        assertTrue(may("ann", "manage cluster"));
+        assertEquals(ExitCode.USAGE, create("app", "new", "application"));
+    }
+
+    @Test
+    void anEmptyArgumentIsNotTakenForOneThatWasLeftOut() {
+        run("user", "put", "ann", "root");
+        assertEquals(ExitCode.USAGE, create("token", "new", ""));
+        assertEquals(ExitCode.USAGE, create("token", "new", "ann", "--ttl", ""));
+        assertEquals(ExitCode.USAGE, create("app", "new", "orders", "--profile", ","));
+    }
+}

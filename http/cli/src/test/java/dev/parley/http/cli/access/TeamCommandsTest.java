@@ -1,0 +1,124 @@
+package dev.parley.http.cli.access;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.server.TestServer;
+import dev.parley.store.command.RecordHookResult;
+import dev.parley.store.command.Submission;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command line as the members of a team use it, with access control enforced. */
+final class TeamCommandsTest {
+    private final TestServer server = TestServer.start();
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void setUpTeam() {
+        server.node().useNewestFormat();
+        as("", "role", "put", "developers", "write config@staging *", "read config@staging *");
+        as("", "user", "put", "developer", "developers");
+        as("", "user", "put", "admin", "root");
+        for (String user : List.of("developer", "admin")) {
+            as("", "token", "new", user, "--out", directory.resolve(user).toString());
+        }
+        as("admin", "access", "enforce");
+        await().until(() -> server.get("/v1/status").status() == 401);
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private String as(String user, String... words) {
+        return run(true, user, words);
+    }
+
+    /** Returns standard output and standard error together. */
+    private String run(boolean succeeds, String user, String... words) {
+        Map<String, String> environment = new HashMap<>(Map.of("PARLEY_ENDPOINT", "127.0.0.1:" + server.port()));
+        if (!user.isEmpty()) {
+            environment.put("PARLEY_ACCESS_FILE", directory.resolve(user).toString());
+        }
+        var printed = new ByteArrayOutputStream();
+        var terminal = Terminal.of(
+                InputStream.nullInputStream(),
+                StreamKind.OTHER,
+                new StandardOutput(printed, StreamKind.OTHER),
+                printed,
+                environment);
+        assertEquals(succeeds, new CommandTree(terminal).run(words) == ExitCode.OK, printed::toString);
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    private static void assertContains(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+    }
+
+    @Test
+    void aDeveloperAppliesAndListsOneEnvironment() throws IOException {
+        as("admin", "config", "set", "orders/prod/pool", "20");
+        Path files = Files.createDirectory(directory.resolve("config"));
+        Files.writeString(files.resolve("orders-staging.yml"), "pool: 5\n");
+        as("developer", "config", "apply", files.toString(), "--profiles", "staging");
+
+        assertEquals(
+                List.of("orders/staging/pool", "showing only the paths that you may read"),
+                as("developer", "config", "list").lines().sorted().toList());
+        assertEquals("orders/prod/pool\norders/staging/pool\n", as("admin", "config", "list"));
+        for (String output :
+                List.of(as("developer", "config", "history", "orders/"), as("developer", "config", "diff", "1"))) {
+            assertContains("orders/staging/pool", output);
+            assertFalse(output.contains("prod"), output);
+        }
+        assertContains("read config orders/prod/*", run(false, "developer", "config", "list", "orders/prod/"));
+        for (String command : List.of("config list --json", "config history --json", "config diff 1 --json")) {
+            assertContains("\"status\":403", run(false, "developer", command.split(" ")));
+        }
+        assertContains("orders/staging/pool", as("developer", "config", "list", "orders/staging/", "--json"));
+    }
+
+    @Test
+    void aStarInTheMiddleIsAnsweredWithTheRightSyntax() {
+        assertContains("use 'write config@staging *'", as("admin", "role", "put", "r", "write config */staging/*"));
+    }
+
+    @Test
+    void aHookIsSavedWithWarningsAndShowsItsLastResult() {
+        as("admin", "config", "set", "orders/prod/pool", "20");
+        String url = "--url=http://127.0.0.1:9/key";
+        assertContains("manage hook chat", run(false, "developer", "hook", "put", "chat", url));
+        assertContains("will not be called", as("admin", "hook", "put", "chat", url, "--event", "breaker_opened"));
+        assertContains(
+                "no application has the profile prd", as("admin", "hook", "put", "chat", url, "--profile", "prod,prd"));
+        var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
+        server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
+        assertContains("failed: HTTP 400", as("admin", "hook", "list"));
+        assertContains("prd", as("admin", "hook", "show", "chat"));
+        as("admin", "hook", "delete", "chat");
+        assertEquals("", as("admin", "hook", "list"));
+    }
+}
