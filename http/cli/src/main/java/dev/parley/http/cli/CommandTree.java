@@ -36,6 +36,7 @@ import dev.parley.http.cli.quota.QuotaCommands;
 import dev.parley.http.cli.run.RunProgramCommand;
 import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.output.PrintingCommand;
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.GivenOptions;
@@ -112,52 +113,56 @@ public final class CommandTree {
                         (failure, line, result) -> failed(failure, OutputForm.isJson(result.originalArgs())));
     }
 
+    /** Uses lambdas, because method references would load the classes of all commands at every start. */
     private static Map<String, Supplier<Object>> commands(Terminal terminal) {
         Map<String, Supplier<Object>> all = new LinkedHashMap<>();
         all.put("dev", () -> DevCommand.line(terminal));
-        all.put("cluster", () -> new ClusterCommand(terminal));
+        all.put("cluster", () -> new ClusterCommand());
         all.put("node", () -> NodeCommand.line(terminal));
-        all.put("bench", () -> BenchCommand.line(terminal));
-        all.put("kv", () -> KvCommands.line(terminal));
-        all.put("quota", () -> QuotaCommands.line(terminal));
-        all.put("config", () -> ConfigCommands.line(terminal));
-        all.put("run", () -> new RunProgramCommand(terminal));
-        all.put("lock", () -> new GuardedRunCommand(terminal));
-        all.put("locks", () -> LocksCommands.line(terminal));
-        all.put("lease", () -> LeaseCommands.line(terminal));
-        all.put("election", () -> ElectionCommands.line(terminal));
-        all.put("events", () -> new EventsCommand(terminal));
-        all.put("hook", () -> HookCommands.line(terminal));
-        all.put("status", () -> new StatusCommand(terminal));
-        all.put("doctor", () -> new DoctorCommand(terminal));
-        all.put("members", () -> MembersCommands.line(terminal));
-        all.put("process", () -> ProcessCommands.line(terminal));
-        all.put("login", () -> new LoginCommand(terminal));
-        all.put("logout", () -> new LogoutCommand(terminal));
-        all.put("access", () -> AccessCommands.access(terminal));
-        all.put("admin", () -> new UserCommands.Admin(terminal));
-        all.put("app", () -> UserCommands.app(terminal));
-        all.put("role", () -> UserCommands.role(terminal));
-        all.put("user", () -> UserCommands.user(terminal));
-        all.put("issuer", () -> IssuerCommands.issuer(terminal));
-        all.put("token", () -> UserCommands.token(terminal));
-        all.put("audit", () -> AuditCommands.line(terminal));
-        all.put("prove", () -> new ProveCommand(terminal));
+        all.put("bench", () -> BenchCommand.line());
+        all.put("kv", () -> KvCommands.line());
+        all.put("quota", () -> QuotaCommands.line());
+        all.put("config", () -> ConfigCommands.line());
+        all.put("run", () -> new RunProgramCommand());
+        all.put("lock", () -> new GuardedRunCommand());
+        all.put("locks", () -> LocksCommands.line());
+        all.put("lease", () -> LeaseCommands.line());
+        all.put("election", () -> ElectionCommands.line());
+        all.put("events", () -> new EventsCommand());
+        all.put("hook", () -> HookCommands.line());
+        all.put("status", () -> new StatusCommand());
+        all.put("doctor", () -> new DoctorCommand());
+        all.put("members", () -> MembersCommands.line());
+        all.put("process", () -> ProcessCommands.line());
+        all.put("login", () -> new LoginCommand());
+        all.put("logout", () -> new LogoutCommand());
+        all.put("access", () -> AccessCommands.access());
+        all.put("admin", () -> new UserCommands.Admin());
+        all.put("app", () -> UserCommands.app());
+        all.put("role", () -> UserCommands.role());
+        all.put("user", () -> UserCommands.user());
+        all.put("issuer", () -> IssuerCommands.issuer());
+        all.put("token", () -> UserCommands.token());
+        all.put("audit", () -> AuditCommands.line());
+        all.put("prove", () -> new ProveCommand());
         all.put("cert", () -> CertCommands.line());
-        all.put("backup", () -> new BackupCommand(terminal));
-        all.put("extract", () -> new ExtractCommand(terminal));
-        all.put("restore", () -> new RestoreCommand(terminal));
-        all.put("import", () -> EtcdCommands.importing(terminal));
-        all.put("export", () -> EtcdCommands.exporting(terminal));
-        all.put("verify", () -> new VerifyCommand(terminal));
-        all.put("recover", () -> new RecoverCommand(terminal));
-        all.put("completion", () -> new CompletionCommand(terminal));
-        all.put("train", () -> new TrainCommand(terminal));
-        all.put("train-client", () -> new TrainClientCommand(terminal, words -> Main.run(words, terminal)));
+        all.put("backup", () -> new BackupCommand());
+        all.put("extract", () -> new ExtractCommand());
+        all.put("restore", () -> new RestoreCommand());
+        all.put("import", () -> EtcdCommands.importing());
+        all.put("export", () -> EtcdCommands.exporting());
+        all.put("verify", () -> new VerifyCommand());
+        all.put("recover", () -> new RecoverCommand());
+        all.put("completion", () -> new CompletionCommand());
+        all.put("train", () -> new TrainCommand());
+        all.put("train-client", () -> new TrainClientCommand(words -> Main.run(words, terminal)));
         return all;
     }
 
-    private static void everywhere(CommandSpec spec) {
+    private void everywhere(CommandSpec spec) {
+        if (spec.userObject() instanceof BaseCommand command) {
+            command.attach(terminal);
+        }
         spec.addOption(OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
                 .description("Shows this.")
@@ -309,10 +314,7 @@ public final class CommandTree {
             description = "A replicated key-value and configuration store over HTTP.",
             versionProvider = Root.Versions.class,
             synopsisSubcommandLabel = "COMMAND")
-    static final class Root implements Runnable {
-        @CommandLine.Spec
-        CommandSpec spec = CommandSpec.create();
-
+    static final class Root extends BaseCommand implements Runnable {
         @CommandLine.Option(
                 names = {"-V", "--version"},
                 versionHelp = true,
@@ -321,7 +323,7 @@ public final class CommandTree {
 
         @Override
         public void run() {
-            throw new ParameterException(spec.commandLine(), "a command is missing");
+            throw usageError("a command is missing");
         }
 
         static final class Versions implements CommandLine.IVersionProvider {

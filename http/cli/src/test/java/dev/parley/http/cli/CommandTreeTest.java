@@ -40,7 +40,7 @@ final class CommandTreeTest {
         trian                        | unknown command trian
         kv gte a                     | unknown command gte; did you mean get?
         kv                           | a command is missing: get, put, del, ls, watch, history, txn, export, load, restore or compact
-        config                       | a command is missing: get, list, set, seal, secrets, explain, delete, plan, apply, watch, history, diff, rollback, instances, acks, ack, rollout, schema, review, protect, unprotect, protections, freeze, unfreeze, freezes
+        config                       | a command is missing: get, list, set, seal, secrets, explain, delete, plan, apply, watch, history, diff, rollback, instances, acks, ack, rollout, schema, review, protect, unprotect, protections, freeze, unfreeze or freezes
         config rollout               | a command is missing: start, list, show, watch, pause, continue, finish or abort
         config rollout start a 1 --stage 5% | --stage must be who and for how long, such as 5%:10m, was 5%
         config get                   | a path is missing, or --as

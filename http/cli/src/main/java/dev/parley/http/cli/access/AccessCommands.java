@@ -10,7 +10,6 @@ import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,41 +22,34 @@ import picocli.CommandLine.Parameters;
 public final class AccessCommands {
     private AccessCommands() {}
 
-    public static CommandLine access(Terminal terminal) {
-        return CommandGroup.group("access", "Shows and sets how rights are enforced, and says who may do what.")
-                .addSubcommand("show", new Show(terminal))
-                .addSubcommand(
-                        "off",
-                        CommandGroup.described(
-                                new SetMode(terminal, "off"), "Turns rights off: everybody may do everything."))
-                .addSubcommand(
+    public static CommandLine access() {
+        return CommandGroup.of(
+                "access",
+                "Shows and sets how rights are enforced, and says who may do what.",
+                new Show(),
+                CommandGroup.named("off", "Turns rights off: everybody may do everything.", new SetMode("off")),
+                CommandGroup.named(
                         "observe",
-                        CommandGroup.described(
-                                new SetMode(terminal, "observe"),
-                                "Refuses nothing, and notes for parley access report what enforced rights would"
-                                        + " refuse."))
-                .addSubcommand(
+                        "Refuses nothing, and notes for parley access report what enforced rights would" + " refuse.",
+                        new SetMode("observe")),
+                CommandGroup.named(
                         "enforce",
-                        CommandGroup.described(
-                                new SetMode(terminal, "enforce"),
-                                "Refuses every request whose user lacks the right to it. Make an administrator first,"
-                                        + " with parley admin."))
-                .addSubcommand("report", new Report(terminal))
-                .addSubcommand("can", new Can(terminal));
+                        "Refuses every request whose user lacks the right to it. Make an administrator first,"
+                                + " with parley admin.",
+                        new SetMode("enforce")),
+                new Report(),
+                new Can());
     }
 
     /** What these commands have in common. */
     abstract static class Asking extends AskingCommand {
-        Asking(Terminal terminal) {
-            super(terminal);
-        }
-
         /** Headers that prove who asks, beside those of the access file. */
         Map<String, String> proof() {
             return JSON;
         }
 
-        final NodeAnswer put(String path, ObjectNode body) {
+        @Override
+        public final NodeAnswer put(String path, ObjectNode body) {
             return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), proof());
         }
 
@@ -106,10 +98,6 @@ public final class AccessCommands {
 
     @Command(name = "show", description = "Prints how rights are enforced, and who asks.")
     static final class Show extends Asking {
-        Show(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             NodeAnswer answer = get("/v1/access");
@@ -122,8 +110,7 @@ public final class AccessCommands {
     static final class SetMode extends Asking {
         private final String mode;
 
-        SetMode(Terminal terminal, String mode) {
-            super(terminal);
+        SetMode(String mode) {
             this.mode = mode;
         }
 
@@ -145,10 +132,6 @@ public final class AccessCommands {
 
     @Command(name = "report", description = "Prints what this node would have refused since rights are observed.")
     static final class Report extends Asking {
-        Report(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             NodeAnswer answer = get("/v1/access/report");
@@ -185,10 +168,6 @@ public final class AccessCommands {
                 paramLabel = "<permission>",
                 description = "Verb, kind and name, as in: write key orders/7")
         List<String> permission = List.of();
-
-        Can(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -33,15 +33,16 @@ public final class IssuerCommands {
 
     private IssuerCommands() {}
 
-    public static CommandLine issuer(Terminal terminal) {
-        return CommandGroup.group("issuer", "Manages the trusted OpenID Connect providers.")
-                .addSubcommand("put", new PutIssuer(terminal))
-                .addSubcommand("list", new ListIssuers(terminal))
-                .addSubcommand(
+    public static CommandLine issuer() {
+        return CommandGroup.of(
+                "issuer",
+                "Manages the trusted OpenID Connect providers.",
+                new PutIssuer(),
+                new ListIssuers(),
+                CommandGroup.named(
                         "remove",
-                        CommandGroup.described(
-                                new UserCommands.Remove(terminal, "issuers"),
-                                "Deletes an issuer, and the users of the people who signed in through it."));
+                        "Deletes an issuer, and the users of the people who signed in through it.",
+                        new UserCommands.Remove("issuers")));
     }
 
     private static void warnOfFetchError(Terminal terminal, JsonNode issuer) {
@@ -134,10 +135,6 @@ public final class IssuerCommands {
                 description = "The cluster's address as browsers reach it.")
         String consoleUrl = "";
 
-        PutIssuer(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             String path = PATH + "/" + Endpoint.encodeName(name);
@@ -205,10 +202,6 @@ public final class IssuerCommands {
             aliases = "ls",
             description = "Prints all issuers, and warns of keys that cannot be fetched. --json shows all settings.")
     static final class ListIssuers extends AccessCommands.Asking {
-        ListIssuers(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             NodeAnswer answer = get(PATH);

@@ -25,10 +25,6 @@ public final class LoginCommand extends AskingCommand {
             description = "The issuer to sign in with, if the cluster has several.")
     String issuerName = "";
 
-    public LoginCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         SavedLogins logins = SavedLogins.of(terminal.environment())

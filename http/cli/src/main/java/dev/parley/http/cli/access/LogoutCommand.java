@@ -7,7 +7,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.client.SavedLogins;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,10 +15,6 @@ import picocli.CommandLine.Command;
 /** Keeps the saved token until the cluster has revoked it, so that a logout that fails can be repeated. */
 @Command(name = "logout", description = "Revokes the token that parley login saved, and deletes it.")
 public final class LogoutCommand extends AskingCommand {
-    public LogoutCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         List<NodeUrl> nodes = endpoint.nodes(terminal);

@@ -8,16 +8,13 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley app new}: a role, a user and a token for an application. */
 @Command(
@@ -42,13 +39,6 @@ final class NewAppCommand extends AccessCommands.Asking {
 
     @Mixin
     ProfileOption profiles = new ProfileOption();
-
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    NewAppCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {
@@ -81,7 +71,7 @@ final class NewAppCommand extends AccessCommands.Asking {
 
     private ApplicationRole wantedRole() {
         List<String> active = profiles.profiles();
-        boolean onlyReads = spec.commandLine().getParseResult().hasMatchedOption("--profile");
+        boolean onlyReads = hasOption("--profile");
         if (!LayerNames.isApplication(name)
                 || onlyReads && (active.isEmpty() || !active.stream().allMatch(LayerNames::isProfile))) {
             throw new CommandFailure(

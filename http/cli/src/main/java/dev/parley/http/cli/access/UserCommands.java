@@ -11,7 +11,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
@@ -24,11 +23,9 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /** {@code parley role}, {@code user}, {@code token}, {@code app} and {@code admin}: those who have rights, and how they prove who they are. */
 public final class UserCommands {
@@ -36,48 +33,42 @@ public final class UserCommands {
 
     private UserCommands() {}
 
-    public static CommandLine role(Terminal terminal) {
-        return CommandGroup.group("role", "Makes, lists and deletes roles, which are lists of permissions.")
-                .addSubcommand("put", new PutRole(terminal))
-                .addSubcommand(
+    public static CommandLine role() {
+        return CommandGroup.of(
+                "role",
+                "Makes, lists and deletes roles, which are lists of permissions.",
+                new PutRole(),
+                CommandGroup.named(
                         "list",
-                        CommandGroup.described(
-                                new Entries(terminal, "roles", "name", "permissions"),
-                                "Prints all roles with their permissions."))
-                .addSubcommand(
-                        "remove",
-                        CommandGroup.described(new Remove(terminal, "roles"), "Deletes a role that no user has."));
+                        "Prints all roles with their permissions.",
+                        new Entries("roles", "name", "permissions")),
+                CommandGroup.named("remove", "Deletes a role that no user has.", new Remove("roles")));
     }
 
-    public static CommandLine user(Terminal terminal) {
-        return CommandGroup.group("user", "Makes, lists and deletes users, who have roles.")
-                .addSubcommand("put", new PutUser(terminal))
-                .addSubcommand(
-                        "list",
-                        CommandGroup.described(
-                                new Entries(terminal, "users", "name", "roles"), "Prints all users with their roles."))
-                .addSubcommand(
-                        "remove",
-                        CommandGroup.described(new Remove(terminal, "users"), "Deletes a user and the user's tokens."));
+    public static CommandLine user() {
+        return CommandGroup.of(
+                "user",
+                "Makes, lists and deletes users, who have roles.",
+                new PutUser(),
+                CommandGroup.named("list", "Prints all users with their roles.", new Entries("users", "name", "roles")),
+                CommandGroup.named("remove", "Deletes a user and the user's tokens.", new Remove("users")));
     }
 
-    public static CommandLine token(Terminal terminal) {
-        return CommandGroup.group("token", "Makes, lists and deletes tokens, by which users prove who they are.")
-                .addSubcommand("new", new NewToken(terminal))
-                .addSubcommand("rotate", new Rotate(terminal))
-                .addSubcommand(
+    public static CommandLine token() {
+        return CommandGroup.of(
+                "token",
+                "Makes, lists and deletes tokens, by which users prove who they are.",
+                new NewToken(),
+                new Rotate(),
+                CommandGroup.named(
                         "list",
-                        CommandGroup.described(
-                                new Entries(terminal, "tokens", "name", "user"),
-                                "Prints the ids of tokens with their users, never the secrets."))
-                .addSubcommand(
-                        "remove",
-                        CommandGroup.described(new Remove(terminal, "tokens"), "Ends a token, named by its id."));
+                        "Prints the ids of tokens with their users, never the secrets.",
+                        new Entries("tokens", "name", "user")),
+                CommandGroup.named("remove", "Ends a token, named by its id.", new Remove("tokens")));
     }
 
-    public static CommandLine app(Terminal terminal) {
-        return CommandGroup.group("app", "Gives an application what it needs.")
-                .addSubcommand("new", new NewAppCommand(terminal));
+    public static CommandLine app() {
+        return CommandGroup.of("app", "Gives an application what it needs.", new NewAppCommand());
     }
 
     @Command(name = "put", aliases = "set", description = "Makes a role, or gives it other permissions.")
@@ -92,10 +83,6 @@ public final class UserCommands {
                         "Each in quotes: a verb (read, write or manage), a kind and names, as in 'write key orders/*'."
                                 + " For one environment of every application, add its profile: 'write config@staging *'.")
         List<String> permissions = List.of();
-
-        PutRole(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -119,10 +106,6 @@ public final class UserCommands {
         @Option(names = "--no-issuer", description = "Removes the user's claims, so that no JWT acts as the user.")
         boolean noIssuer;
 
-        PutUser(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             ObjectNode binding = claims.fields();
@@ -141,8 +124,7 @@ public final class UserCommands {
         private final String[] columns;
 
         /** @param columns the second is shown beside the name */
-        Entries(Terminal terminal, String what, String... columns) {
-            super(terminal);
+        Entries(String what, String... columns) {
             this.what = what;
             this.columns = columns;
         }
@@ -174,8 +156,7 @@ public final class UserCommands {
 
         private final String what;
 
-        Remove(Terminal terminal, String what) {
-            super(terminal);
+        Remove(String what) {
             this.what = what;
         }
 
@@ -203,13 +184,6 @@ public final class UserCommands {
         @Option(names = "--out", paramLabel = "<file>", required = true, description = "A new file.")
         Path out = Path.of("");
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        NewToken(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             // An unset variable in a script must not yield the caller's own token, or one that never expires.
@@ -229,10 +203,6 @@ public final class UserCommands {
     static final class Rotate extends AccessCommands.Asking {
         @Parameters(paramLabel = "<file>")
         Path file = Path.of("");
-
-        Rotate(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -281,10 +251,6 @@ public final class UserCommands {
         Path out = Path.of("");
 
         private String secret = "";
-
-        public Admin(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         Map<String, String> proof() {

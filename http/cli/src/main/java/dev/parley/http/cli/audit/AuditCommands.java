@@ -14,7 +14,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.Times;
 import dev.parley.store.backup.LedgerSnapshot;
 import dev.parley.store.data.Bytes;
@@ -39,10 +38,8 @@ import picocli.CommandLine.Parameters;
 public final class AuditCommands {
     private AuditCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return CommandGroup.group("audit", "Reads and checks the audit logs of nodes.")
-                .addSubcommand("show", new Show(terminal))
-                .addSubcommand("verify", new Verify(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of("audit", "Reads and checks the audit logs of nodes.", new Show(), new Verify());
     }
 
     /** @throws CommandFailure when there is none */
@@ -69,10 +66,6 @@ public final class AuditCommands {
                 paramLabel = "<directory>",
                 description = "<data>/audit of a node, or a copy of it.")
         List<Path> directories = List.of();
-
-        Show(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -130,10 +123,6 @@ public final class AuditCommands {
 
         @Parameters(paramLabel = "<directory>", description = "<data>/audit of the node, or a copy of it.")
         Path directory = Path.of("");
-
-        Verify(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -9,7 +9,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.KeyFile;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.Durations;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -29,9 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code parley backup}: the state of a running node as one file, which is there only when it is whole and verified. */
 @Command(
@@ -60,35 +57,24 @@ public final class BackupCommand extends AskingCommand {
             description = "With --follow: the time between full backups; 24h by default.")
     String fullEvery = "24h";
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
     @Option(names = "--stale", description = "What this one node has, without asking the others.")
     boolean stale;
 
     @Mixin
     KeyFile keyFile = new KeyFile();
 
-    public BackupCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
-        if (isGiven("--out") == isGiven("--follow")) {
+        if (hasOption("--out") == hasOption("--follow")) {
             throw new CommandFailure(ExitCode.USAGE, "give either --out <file> or --follow <directory>");
         }
-        if (isGiven("--follow")) {
+        if (hasOption("--follow")) {
             follow();
-        } else if (isGiven("--keep") || isGiven("--full-every")) {
+        } else if (hasOption("--keep") || hasOption("--full-every")) {
             throw new CommandFailure(ExitCode.USAGE, "--keep and --full-every need --follow");
         } else {
             backUp(file);
         }
-    }
-
-    private boolean isGiven(String flag) {
-        return spec.commandLine().getParseResult().hasMatchedOption(flag);
     }
 
     private void follow() {

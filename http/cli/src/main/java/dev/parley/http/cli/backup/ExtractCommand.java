@@ -6,7 +6,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.KeyFile;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.directory.ScratchTables;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -58,10 +57,6 @@ public final class ExtractCommand extends PrintingCommand {
 
     @Mixin
     KeyFile key = new KeyFile();
-
-    public ExtractCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -5,7 +5,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.directory.SurvivorRecovery;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -30,10 +29,6 @@ public final class RecoverCommand extends PrintingCommand {
 
     @Mixin
     AboveOption above = new AboveOption();
-
-    public RecoverCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -8,7 +8,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.KeyFile;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.directory.OfflineMaintenance;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
@@ -68,10 +67,6 @@ public final class RestoreCommand extends PrintingCommand {
 
     @Mixin
     KeyFile key = new KeyFile();
-
-    public RestoreCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     private OfflineMaintenance.Restored replayed(RecoveryPoint point, OfflineMaintenance.Target target)
             throws IOException {

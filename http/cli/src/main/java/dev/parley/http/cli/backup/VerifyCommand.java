@@ -8,7 +8,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.KeyFile;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.directory.OfflineMaintenance;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.continuous.BackupDirectory;
@@ -33,10 +32,6 @@ public final class VerifyCommand extends PrintingCommand {
 
     @Mixin
     KeyFile key = new KeyFile();
-
-    public VerifyCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     private OfflineMaintenance.Verified verified() throws IOException {
         if (BackupDirectory.isAt(path)) {

@@ -16,7 +16,6 @@ import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.output.ProgressLine;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.config.Units;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -28,10 +27,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley bench}: load on a running store, and how fast it answers. */
 @Command(
@@ -116,21 +112,14 @@ public final class BenchCommand extends PrintingCommand {
     @Option(names = "--no-fill", description = "The keys are there already; else a reading workload first writes each.")
     private boolean noFill;
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    private BenchCommand(Terminal terminal) {
-        super(terminal);
-    }
-
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new BenchCommand(terminal)).addSubcommand("compare", new CompareCommand(terminal));
+    public static CommandLine line() {
+        return new CommandLine(new BenchCommand()).addSubcommand("compare", new CompareCommand());
     }
 
     @Override
     public void run() {
         String chosen = terminal.environment().getOrDefault(Endpoint.VARIABLE, "");
-        if (!chosen.isEmpty() && !isGiven("--target")) {
+        if (!chosen.isEmpty() && !hasOption("--target")) {
             targets = List.of(chosen.split(","));
         }
         if (workload.startsWith("watch")) {
@@ -173,14 +162,10 @@ public final class BenchCommand extends PrintingCommand {
         }
     }
 
-    private boolean isGiven(String flag) {
-        return spec.commandLine().getParseResult().hasMatchedOption(flag);
-    }
-
     private void watch() {
         boolean idle = workload.equals("watch-idle");
         if (!idle && !workload.equals("watch")) {
-            throw wrong("--workload must be watch or watch-idle, was " + workload);
+            throw usageError("--workload must be watch or watch-idle, was " + workload);
         }
         var plan = new WatchBench.Plan(
                 targets.stream().map(this::address).toList(),
@@ -216,8 +201,8 @@ public final class BenchCommand extends PrintingCommand {
     private BenchPlan plan() {
         boolean isKubernetes = workload.equals("kubernetes");
         if (isKubernetes) {
-            protocol = isGiven("--protocol") ? protocol : "grpc";
-            keys = within("--keys", isGiven("--keys") ? keys : Workload.KUBERNETES_PODS, 1, 1_000_000);
+            protocol = hasOption("--protocol") ? protocol : "grpc";
+            keys = within("--keys", hasOption("--keys") ? keys : Workload.KUBERNETES_PODS, 1, 1_000_000);
         }
         Protocol spoken = EnumFlag.parse(spec, "--protocol", protocol, Protocol.values());
         Workload work = EnumFlag.parse(
@@ -232,7 +217,8 @@ public final class BenchCommand extends PrintingCommand {
                     .filter(each -> each.knows(work))
                     .map(EnumFlag::name)
                     .collect(Collectors.joining(" or "));
-            throw wrong("--workload " + workload + " cannot be done with --protocol " + protocol + "; use " + able);
+            throw usageError(
+                    "--workload " + workload + " cannot be done with --protocol " + protocol + "; use " + able);
         }
         return new BenchPlan(
                 targets.stream().map(this::address).toList(),
@@ -262,7 +248,7 @@ public final class BenchCommand extends PrintingCommand {
                 .filter(url -> url.regionMatches(true, 0, "https:", 0, 6))
                 .count();
         if (secure > 0 && secure < targets.size()) {
-            throw wrong("--target must be http:// or https:// for all nodes");
+            throw usageError("--target must be http:// or https:// for all nodes");
         }
         return new BenchAccess(
                 header, secure == 0 ? Optional.empty() : Optional.of(Endpoint.trusted(terminal.environment())));
@@ -272,7 +258,7 @@ public final class BenchCommand extends PrintingCommand {
         BenchAccess access = access();
         boolean grpc = protocol.equals("grpc");
         if (access.tls().isPresent() || grpc && !access.header().isEmpty()) {
-            throw wrong(
+            throw usageError(
                     grpc
                             ? "--protocol grpc speaks no TLS and sends no token"
                             : "--workload " + workload
@@ -283,29 +269,25 @@ public final class BenchCommand extends PrintingCommand {
 
     private int within(String flag, int value, int min, int max) {
         if (value < min || value > max) {
-            throw wrong(flag + " must be from " + min + " to " + max + ", was " + value);
+            throw usageError(flag + " must be from " + min + " to " + max + ", was " + value);
         }
         return value;
     }
 
     private Duration length(String flag, String text) {
         return Units.duration(text)
-                .orElseThrow(() -> wrong(flag + " must be a whole number and a unit, such as 10s, was " + text));
+                .orElseThrow(() -> usageError(flag + " must be a whole number and a unit, such as 10s, was " + text));
     }
 
     private InetSocketAddress address(String url) {
         URI uri = NodeUrl.parse(url)
                 .map(NodeUrl::uri)
-                .orElseThrow(() -> wrong("--target must be a URL such as " + NodeUrl.DEFAULT + ", was " + url));
+                .orElseThrow(() -> usageError("--target must be a URL such as " + NodeUrl.DEFAULT + ", was " + url));
         UrlHost host = UrlHost.of(uri).orElseThrow();
         var address = new InetSocketAddress(host.name(), host.port());
         if (address.isUnresolved()) {
             throw new CommandFailure(ExitCode.UNAVAILABLE, "no host is known by the name in " + url);
         }
         return address;
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
     }
 }

@@ -9,9 +9,9 @@ import dev.parley.http.cli.bench.load.Comparison;
 import dev.parley.http.cli.bench.load.Comparison.Load;
 import dev.parley.http.cli.bench.load.ZooKeeperLoad;
 import dev.parley.http.cli.shared.output.ProgressLine;
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.FreePorts;
 import dev.parley.http.node.config.Units;
 import java.io.IOException;
@@ -26,10 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley bench compare}: the same load on Parley and on etcd, in turn. */
 @Command(
@@ -38,7 +35,7 @@ import picocli.CommandLine.Spec;
                 + " them in alternating rounds, and prints the medians and how many times as fast Parley is. All"
                 + " requests go to the leader, and then to a follower. For Parley, that is the role of the node's"
                 + " ZooKeeper server. Run nothing else meanwhile.")
-final class CompareCommand implements Runnable {
+final class CompareCommand extends BaseCommand implements Runnable {
     private static final int MEMBERS = 3;
     private static final int VALUE_BYTES = 128;
     private static final int LINES_PER_BULK = 1_000;
@@ -62,8 +59,6 @@ final class CompareCommand implements Runnable {
         FLEET,
         ZOOKEEPER
     }
-
-    private final Terminal terminal;
 
     @Option(names = "--etcd", paramLabel = "<program>", description = "Default: ${DEFAULT-VALUE}")
     private String etcd = "etcd";
@@ -129,30 +124,23 @@ final class CompareCommand implements Runnable {
             description = "Where both keep their data while they run. Default: the current directory")
     private Path data = Path.of(".");
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    CompareCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     @Override
     public void run() {
         if (rounds < 1 || rounds > 100) {
-            throw wrong("--rounds must be from 1 to 100, was " + rounds);
+            throw usageError("--rounds must be from 1 to 100, was " + rounds);
         }
         if (connections.stream().anyMatch(count -> count < 1 || count > 20_000)) {
-            throw wrong("--connections must be from 1 to 20000, was " + connections);
+            throw usageError("--connections must be from 1 to 20000, was " + connections);
         }
         if (fleet < 1 || fleet > 20_000) {
-            throw wrong("--fleet must be from 1 to 20000, was " + fleet);
+            throw usageError("--fleet must be from 1 to 20000, was " + fleet);
         }
         Duration measured = length("--window", window);
         Duration warm = length("--warmup", warmup);
         List<Choice> choices = EnumFlag.parseAll(spec, "--loads", loads, Choice.values());
         List<ServerRole> askedRoles = EnumFlag.parseAll(spec, "--roles", roles, ServerRole.values());
         Path directory = temporaryDirectory();
-        boolean isChosen = spec.commandLine().getParseResult().hasMatchedOption("--port");
+        boolean isChosen = hasOption("--port");
         int first = isChosen ? port : new FreePorts(FreePorts.HOST).row(port, MEMBERS);
         try (var parley = LocalNodes.start(MEMBERS, first, directory.resolve("parley"));
                 var other = LocalEtcd.start(etcd, MEMBERS, directory.resolve("etcd"))) {
@@ -299,11 +287,7 @@ final class CompareCommand implements Runnable {
 
     private Duration length(String flag, String text) {
         return Units.duration(text)
-                .orElseThrow(() -> wrong(flag + " must be a whole number and a unit, such as 10s, was " + text));
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
+                .orElseThrow(() -> usageError(flag + " must be a whole number and a unit, such as 10s, was " + text));
     }
 
     private Path temporaryDirectory() {

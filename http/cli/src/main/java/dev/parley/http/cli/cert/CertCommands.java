@@ -1,5 +1,7 @@
 package dev.parley.http.cli.cert;
 
+import dev.parley.http.cli.shared.terminal.BaseCommand;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,29 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley cert}: the certificates of a cluster. */
 public final class CertCommands {
     private CertCommands() {}
 
     public static CommandLine line() {
-        return new CommandLine(new Group()).addSubcommand("create", new Create());
-    }
-
-    @Command(name = "cert", description = "Makes the certificates of a cluster.", synopsisSubcommandLabel = "COMMAND")
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(spec.commandLine(), "a command is missing: create");
-        }
+        return CommandGroup.of("cert", "Makes the certificates of a cluster.", new Create());
     }
 
     @Command(
@@ -38,10 +26,7 @@ public final class CertCommands {
                     "Writes a folder for each node, with node.yaml, the cluster's secret and certificates for a year."
                             + " In a folder that an earlier call wrote, it renews the certificates and keeps everything else."
                             + " A node that is new to the folder is configured for the cluster of the nodes in it.")
-    static final class Create implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
+    static final class Create extends BaseCommand implements Runnable {
         @Option(
                 names = "--out",
                 required = true,
@@ -61,11 +46,11 @@ public final class CertCommands {
         @Override
         public void run() {
             if (!cluster.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,127}")) {
-                throw wrong("--cluster must be 1 to 128 letters, digits, '.', '_' or '-', was " + cluster);
+                throw usageError("--cluster must be 1 to 128 letters, digits, '.', '_' or '-', was " + cluster);
             }
             List<NodePlace> places = nodes.stream().map(this::place).toList();
             if (places.stream().map(NodePlace::name).distinct().count() != places.size()) {
-                throw wrong("nodes must have different names, was " + String.join(" ", nodes));
+                throw usageError("nodes must have different names, was " + String.join(" ", nodes));
             }
             var folder = new ClusterFolder(out, new CertificateMaker(cluster, Instant.now()));
             folder.write(plan(folder, places), places);
@@ -76,7 +61,7 @@ public final class CertCommands {
         /** A node that is added to a folder belongs to the cluster in it. Otherwise, it would found a cluster of its own. */
         private ClusterPlan plan(ClusterFolder folder, List<NodePlace> places) {
             if (folder.isExtendedBy(places)) {
-                boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--cluster");
+                boolean isNamed = hasOption("--cluster");
                 Optional<ClusterPlan> existing = folder.clusters(cluster).stream()
                         .filter(plan -> !isNamed || plan.id().equals(cluster))
                         .findFirst();
@@ -94,11 +79,7 @@ public final class CertCommands {
 
         private NodePlace place(String text) {
             return NodePlace.parse(text)
-                    .orElseThrow(() -> wrong("a node must be given as n1=10.0.0.1 or n1=host:7070, was " + text));
-        }
-
-        private ParameterException wrong(String sentence) {
-            return new ParameterException(spec.commandLine(), sentence);
+                    .orElseThrow(() -> usageError("a node must be given as n1=10.0.0.1 or n1=host:7070, was " + text));
         }
     }
 }

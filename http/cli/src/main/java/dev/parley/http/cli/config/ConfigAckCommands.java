@@ -7,7 +7,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,10 +26,6 @@ final class ConfigAckCommands {
 
         @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
         String prefix = "";
-
-        List(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -79,10 +74,6 @@ final class ConfigAckCommands {
 
         @Parameters(index = "2", paramLabel = "<revision>")
         long revision;
-
-        Report(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

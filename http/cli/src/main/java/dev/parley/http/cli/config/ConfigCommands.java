@@ -15,71 +15,51 @@ import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley config}: the configuration that the members agree on, for people and scripts. */
 public final class ConfigCommands {
     private ConfigCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        CommandLine config = new CommandLine(new Group())
-                .addSubcommand("get", new ConfigGetCommand(terminal))
-                .addSubcommand("list", new ConfigListCommand(terminal))
-                .addSubcommand("set", new ConfigSetCommand(terminal))
-                .addSubcommand("seal", new ConfigSealCommand(terminal))
-                .addSubcommand("secrets", new ConfigSecretsCommand(terminal))
-                .addSubcommand("explain", new ConfigExplainCommand(terminal))
-                .addSubcommand("delete", new ConfigDeleteCommand(terminal))
-                .addSubcommand("plan", new PlanCommand(terminal))
-                .addSubcommand("apply", new ApplyCommand(terminal))
-                .addSubcommand("watch", new Watch(terminal))
-                .addSubcommand("history", new History(terminal))
-                .addSubcommand("diff", new ConfigDiffCommand(terminal))
-                .addSubcommand("rollback", new Rollback(terminal))
-                .addSubcommand("instances", new InstancesCommand(terminal))
-                .addSubcommand("acks", new ConfigAckCommands.List(terminal))
-                .addSubcommand("ack", new ConfigAckCommands.Report(terminal))
-                .addSubcommand("rollout", RolloutCommands.rollout(terminal))
-                .addSubcommand("schema", SchemaCommands.line(terminal))
-                .addSubcommand("review", ReviewCommands.line(terminal));
-        return ProtectionCommands.addTo(config, terminal);
+    public static CommandLine line() {
+        CommandLine config = CommandGroup.of(
+                "config",
+                "Reads and changes the configuration.",
+                new ConfigGetCommand(),
+                new ConfigListCommand(),
+                new ConfigSetCommand(),
+                new ConfigSealCommand(),
+                new ConfigSecretsCommand(),
+                new ConfigExplainCommand(),
+                new ConfigDeleteCommand(),
+                new PlanCommand(),
+                new ApplyCommand(),
+                new Watch(),
+                new History(),
+                new ConfigDiffCommand(),
+                new Rollback(),
+                new InstancesCommand(),
+                new ConfigAckCommands.List(),
+                new ConfigAckCommands.Report(),
+                RolloutCommands.rollout(),
+                SchemaCommands.line(),
+                ReviewCommands.line());
+        return ProtectionCommands.addTo(config);
     }
 
     /** Which field names it: {@code db/port} is one entry and not {@code db/portal}, {@code db/} all below. */
     static String scope(String path) {
         return path.isEmpty() || path.endsWith("/") ? "prefix" : "path";
-    }
-
-    @Command(name = "config", description = "Reads and changes the configuration.", synopsisSubcommandLabel = "COMMAND")
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "a command is missing: "
-                            + String.join(
-                                    ", ",
-                                    spec.subcommands().values().stream()
-                                            .map(CommandLine::getCommandName)
-                                            .distinct()
-                                            .toList()));
-        }
     }
 
     @Command(name = "watch", description = "Prints each change below a prefix as one line of JSON, as it happens.")
@@ -96,16 +76,9 @@ public final class ConfigCommands {
         @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
         String prefix = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Watch(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            requireCount(spec, "--count", count);
+            requireCount("--count", count);
             follow(
                     "/v1/config-watch?prefix=" + Endpoint.encode(prefix) + seenBy.query(),
                     from,
@@ -127,16 +100,9 @@ public final class ConfigCommands {
         @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
         String prefix = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        History(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            requireCount(spec, "--limit", limit);
+            requireCount("--limit", limit);
             NodeAnswer answer = ReadableListing.get(
                     endpoint, terminal, form, "/v1/config-history?limit=" + limit, prefix, "/items");
             JsonNode items = answer.json().path("items");
@@ -200,10 +166,6 @@ public final class ConfigCommands {
 
         @Mixin
         ChangeOptions change = new ChangeOptions();
-
-        Rollback(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

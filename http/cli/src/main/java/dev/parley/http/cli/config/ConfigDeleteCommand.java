@@ -9,7 +9,6 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,10 +36,6 @@ public final class ConfigDeleteCommand extends AskingCommand {
 
     @Parameters(paramLabel = "<path>")
     String path = "";
-
-    public ConfigDeleteCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -10,15 +10,11 @@ import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley config diff}: compares two revisions, two prefixes, or two profiles of an application. */
 @Command(
@@ -54,20 +50,13 @@ public final class ConfigDiffCommand extends AskingCommand {
             description = "The same kind as <from>. For revisions, the default is the newest.")
     String to = "";
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    public ConfigDiffCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         print(differences(), Listing.lines(JsonNode::toString, "type", "path", "from", "to"));
     }
 
     private JsonNode differences() {
-        boolean hasTo = spec.commandLine().getParseResult().hasMatchedPositional(1);
+        boolean hasTo = hasArgument(1);
         if (application.isEmpty() && isRevision(from) && (!hasTo || isRevision(to))) {
             String target = "/v1/config-diff?from=" + Long.parseLong(from) + (hasTo ? "&to=" + Long.parseLong(to) : "");
             return ReadableListing.get(endpoint, terminal, form, target, prefix, "/changes")
@@ -76,8 +65,7 @@ public final class ConfigDiffCommand extends AskingCommand {
         }
         boolean isMixed = application.isEmpty() && (isRevision(from) || isRevision(to));
         if (from.isEmpty() || to.isEmpty() || isMixed || !prefix.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usageError(
                     "compare revisions (17 20), two prefixes (shop/eu/ shop/us/) or two profiles (--app orders dev prod); --prefix is for revisions only");
         }
         NodeAnswer before = get(target(from));

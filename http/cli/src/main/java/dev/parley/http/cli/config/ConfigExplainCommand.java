@@ -8,7 +8,6 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,10 +30,6 @@ public final class ConfigExplainCommand extends AskingCommand {
 
     @Mixin
     SeenBy seenBy = new SeenBy();
-
-    public ConfigExplainCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -7,14 +7,10 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley config get}: prints one entry, a prefix, or the merged layers of an application. */
 @Command(
@@ -51,13 +47,6 @@ public final class ConfigGetCommand extends AskingCommand {
     @Parameters(arity = "0..1", paramLabel = "<path>", description = "With --as a prefix; without it: everything.")
     String path = "";
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    public ConfigGetCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         if (!application.isEmpty()) {
@@ -82,7 +71,7 @@ public final class ConfigGetCommand extends AskingCommand {
 
     private void require(boolean condition, String otherwise) {
         if (!condition) {
-            throw new ParameterException(spec.commandLine(), otherwise);
+            throw usageError(otherwise);
         }
     }
 

@@ -6,7 +6,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ReadableListing;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -20,10 +19,6 @@ import picocli.CommandLine.Parameters;
 final class ConfigListCommand extends AskingCommand {
     @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
     String prefix = "";
-
-    ConfigListCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -3,7 +3,6 @@ package dev.parley.http.cli.config;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -18,10 +17,6 @@ public final class ConfigSealCommand extends AskingCommand {
             paramLabel = "<layer>",
             description = "An application and a profile, such as orders/prod/.")
     String layer = "";
-
-    public ConfigSealCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

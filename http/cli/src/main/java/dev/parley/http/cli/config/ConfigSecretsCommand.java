@@ -10,7 +10,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,10 +40,6 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
     String prefix = "";
-
-    public ConfigSecretsCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -11,18 +11,14 @@ import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley config set}: proposes the value of one entry. */
 @Command(
@@ -78,13 +74,6 @@ public final class ConfigSetCommand extends AskingCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "Without it: standard input.")
     String json = "";
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    public ConfigSetCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         Map<String, String> headers = new HashMap<>(JSON);
@@ -93,7 +82,7 @@ public final class ConfigSetCommand extends AskingCommand {
             headers.put("Parley-Author", author);
         }
         if (change.isDeferred() && !applied.equals("none")) {
-            throw new ParameterException(spec.commandLine(), "--applied cannot be combined with --stage or --review");
+            throw usageError("--applied cannot be combined with --stage or --review");
         }
         byte[] value = value();
         try {
@@ -138,18 +127,17 @@ public final class ConfigSetCommand extends AskingCommand {
     }
 
     private byte[] value() {
-        boolean hasArgument = spec.commandLine().getParseResult().hasMatchedPositional(1);
+        boolean hasArgument = hasArgument(1);
         if (isSecret) {
             if (hasArgument) {
-                throw new ParameterException(
-                        spec.commandLine(),
+                throw usageError(
                         "--secret reads standard input, because other users can see the arguments of a command");
             }
             NodeAnswer sealing =
                     Sealing.seal(this, terminal, SealedText.layerOf(path).orElse(""));
             return quoted(sealing.json().path("sealed").asText());
         }
-        byte[] content = content(spec, 1, json);
+        byte[] content = content(1, json);
         return isString ? quoted(hasArgument ? json : TypedText.decode(content)) : content;
     }
 

@@ -5,7 +5,6 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,10 +28,6 @@ public final class InstancesCommand extends AskingCommand {
 
     @Parameters(paramLabel = "<application>")
     String application = "";
-
-    public InstancesCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

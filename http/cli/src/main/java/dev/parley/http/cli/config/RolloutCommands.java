@@ -14,18 +14,13 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley config rollout}: changes that reach the clients in stages. */
 final class RolloutCommands {
@@ -34,45 +29,20 @@ final class RolloutCommands {
 
     private RolloutCommands() {}
 
-    static CommandLine rollout(Terminal terminal) {
-        return new CommandLine(new Group())
-                .addSubcommand("start", new Start(terminal))
-                .addSubcommand("list", new Rollouts(terminal))
-                .addSubcommand("show", new Show(terminal))
-                .addSubcommand("watch", new Watch(terminal))
-                .addSubcommand(
-                        "pause",
-                        CommandGroup.described(
-                                new Steer(terminal, "pause"), "Keeps a roll-out at its stage until it is continued."))
-                .addSubcommand(
-                        "continue",
-                        CommandGroup.described(new Advance(terminal, "continue"), "Lets a roll-out that pauses go on."))
-                .addSubcommand(
-                        "finish",
-                        CommandGroup.described(
-                                new Advance(terminal, "finish"),
-                                "Ends a roll-out at once: every client gets the new value."))
-                .addSubcommand(
-                        "abort",
-                        CommandGroup.described(
-                                new Steer(terminal, "abort"),
-                                "Ends a roll-out: every client gets its former value again."));
-    }
-
-    @Command(
-            name = "rollout",
-            description = "Gives a change to some clients first, and takes it back when they reject it.",
-            synopsisSubcommandLabel = "COMMAND")
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "a command is missing: start, list, show, watch, pause, continue, finish or abort");
-        }
+    static CommandLine rollout() {
+        return CommandGroup.of(
+                "rollout",
+                "Gives a change to some clients first, and takes it back when they reject it.",
+                new Start(),
+                new Rollouts(),
+                new Show(),
+                new Watch(),
+                CommandGroup.named("pause", "Keeps a roll-out at its stage until it is continued.", new Steer("pause")),
+                CommandGroup.named("continue", "Lets a roll-out that pauses go on.", new Advance("continue")),
+                CommandGroup.named(
+                        "finish", "Ends a roll-out at once: every client gets the new value.", new Advance("finish")),
+                CommandGroup.named(
+                        "abort", "Ends a roll-out: every client gets its former value again.", new Steer("abort")));
     }
 
     /** What a person reads of it at a glance. */
@@ -115,20 +85,13 @@ final class RolloutCommands {
         @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "Without it: standard input.")
         String json = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Start(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             if (!change.isStaged()) {
-                throw new ParameterException(spec.commandLine(), "Missing required option: '--stage=<who:time>'");
+                throw usageError("Missing required option: '--stage=<who:time>'");
             }
             ObjectNode body = change.body(Endpoint.JSON.createObjectNode(), comment);
-            body.putArray("changes").add(ChangeOptions.entry(path, content(spec, 1, json)));
+            body.putArray("changes").add(ChangeOptions.entry(path, content(1, json)));
             change.printResult(
                     this, unseal.send(change.url(), attempt -> change.send(attempt, url -> post(url, body))));
         }
@@ -136,10 +99,6 @@ final class RolloutCommands {
 
     @Command(name = "list", aliases = "ls", description = "Prints the roll-outs, newest first, a line each.")
     static final class Rollouts extends AskingCommand {
-        Rollouts(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Listing rollouts = Listing.table(
@@ -162,10 +121,6 @@ final class RolloutCommands {
     static final class Show extends AskingCommand {
         @Parameters(paramLabel = "<id>")
         String id = "";
-
-        Show(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -196,10 +151,6 @@ final class RolloutCommands {
     static final class Watch extends AskingCommand {
         @Parameters(paramLabel = "<id>")
         String id = "";
-
-        Watch(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -238,8 +189,7 @@ final class RolloutCommands {
         @Parameters(paramLabel = "<id>")
         String id = "";
 
-        Steer(Terminal terminal, String wish) {
-            super(terminal);
+        Steer(String wish) {
             this.wish = wish;
         }
 
@@ -251,7 +201,7 @@ final class RolloutCommands {
         }
 
         NodeAnswer send(String url) {
-            return ask("POST", url, new byte[0], Map.of());
+            return post(url);
         }
     }
 
@@ -261,8 +211,8 @@ final class RolloutCommands {
         @Mixin
         EmergencyOption emergency = new EmergencyOption();
 
-        Advance(Terminal terminal, String wish) {
-            super(terminal, wish);
+        Advance(String wish) {
+            super(wish);
         }
 
         @Override

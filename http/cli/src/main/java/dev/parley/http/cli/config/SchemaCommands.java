@@ -7,29 +7,24 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley config schema}: the JSON Schemas against which changes of the configuration are validated. */
-@Command(
-        name = "schema",
-        description = "Manages the JSON Schemas that validate the configuration.",
-        synopsisSubcommandLabel = "COMMAND")
-public final class SchemaCommands extends CommandGroup {
+public final class SchemaCommands {
     private SchemaCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new SchemaCommands())
-                .addSubcommand(new Attach(terminal))
-                .addSubcommand(new Get(terminal))
-                .addSubcommand(new ListSchemas(terminal))
-                .addSubcommand(new Delete(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "schema",
+                "Manages the JSON Schemas that validate the configuration.",
+                new Attach(),
+                new Get(),
+                new ListSchemas(),
+                new Delete());
     }
 
     private static String path(String prefix) {
@@ -50,22 +45,14 @@ public final class SchemaCommands extends CommandGroup {
         @Parameters(index = "1", arity = "0..1", paramLabel = "<schema>", description = "Default: standard input.")
         String schema = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
         @Mixin
         EmergencyOption emergency = new EmergencyOption();
-
-        Attach(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
             try {
                 NodeAnswer response = emergency.send(
-                        path(prefix) + (force ? "?force=true" : ""),
-                        url -> ask("PUT", url, content(spec, 1, schema), JSON));
+                        path(prefix) + (force ? "?force=true" : ""), url -> ask("PUT", url, content(1, schema), JSON));
                 print(response, response.json().path("revision").asText());
             } catch (CommandFailure failure) {
                 throw failure.status() == 409
@@ -84,10 +71,6 @@ public final class SchemaCommands extends CommandGroup {
         @Parameters(paramLabel = "<prefix>")
         String prefix = "";
 
-        Get(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             NodeAnswer schema = get(path(prefix));
@@ -97,10 +80,6 @@ public final class SchemaCommands extends CommandGroup {
 
     @Command(name = "list", aliases = "ls", description = "Lists the prefixes that have a schema.")
     static final class ListSchemas extends AskingCommand {
-        ListSchemas(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             print(
@@ -119,10 +98,6 @@ public final class SchemaCommands extends CommandGroup {
 
         @Mixin
         EmergencyOption emergency = new EmergencyOption();
-
-        Delete(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -7,7 +7,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Colors;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import java.nio.file.Path;
@@ -36,10 +35,6 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
     private Optional<Path> config = Optional.empty();
 
     private boolean works = true;
-
-    public DoctorCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

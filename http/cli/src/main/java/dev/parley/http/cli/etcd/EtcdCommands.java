@@ -6,6 +6,7 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.ProgressLine;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.Terminal;
@@ -30,44 +31,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley import etcd} and {@code parley export etcd}. */
 public final class EtcdCommands {
     private EtcdCommands() {}
 
-    public static CommandLine importing(Terminal terminal) {
-        return new CommandLine(new ImportGroup()).addSubcommand("etcd", new ImportEtcd(terminal));
+    public static CommandLine importing() {
+        return CommandGroup.of("import", "Copies keys from another store.", new ImportEtcd());
     }
 
-    public static CommandLine exporting(Terminal terminal) {
-        return new CommandLine(new ExportGroup()).addSubcommand("etcd", new ExportEtcd(terminal));
-    }
-
-    @Command(name = "import", description = "Copies keys from another store.", synopsisSubcommandLabel = "COMMAND")
-    static final class ImportGroup implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(spec.commandLine(), "a command is missing: etcd");
-        }
-    }
-
-    @Command(name = "export", description = "Writes keys for another store.", synopsisSubcommandLabel = "COMMAND")
-    static final class ExportGroup implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(spec.commandLine(), "a command is missing: etcd");
-        }
+    public static CommandLine exporting() {
+        return CommandGroup.of("export", "Writes keys for another store.", new ExportEtcd());
     }
 
     /** The access file is read for each request, so a token can be replaced during a long import. */
@@ -109,23 +85,16 @@ public final class EtcdCommands {
         @Mixin
         final EtcdOptions connection = new EtcdOptions();
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
         private LeftBehind leftBehind = new LeftBehind(List.of(), List.of(), true);
-
-        ImportEtcd(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
-            boolean isFile = spec.commandLine().getParseResult().hasMatchedOption("--file");
+            boolean isFile = hasOption("--file");
             if (isFile == !from.isEmpty()) {
-                throw new ParameterException(spec.commandLine(), "either --from or --file is needed");
+                throw usageError("either --from or --file is needed");
             }
             if (isFile && follow) {
-                throw new ParameterException(spec.commandLine(), "a file cannot be followed");
+                throw usageError("a file cannot be followed");
             }
             try (var shown = new ProgressLine(terminal)) {
                 Import moving = new Import(parley(endpoint, terminal), new ToldOnScreen(shown), prefix);
@@ -247,10 +216,6 @@ public final class EtcdCommands {
     static final class ExportEtcd extends AskingCommand {
         @Parameters(paramLabel = "<file>", description = "Where to; must not exist.")
         Path file = Path.of("");
-
-        ExportEtcd(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -1,33 +1,23 @@
 package dev.parley.http.cli.help;
 
-import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley completion}: what a shell needs to complete commands and flags. */
 @Command(name = "completion", description = "Prints what lets a shell complete commands and flags.")
-public final class CompletionCommand implements Runnable {
-    private final Terminal terminal;
+public final class CompletionCommand extends BaseCommand implements Runnable {
 
     @Parameters(paramLabel = "<shell>", description = "bash, zsh or fish.")
     private Shell shell = Shell.BASH;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     /** Those that are known. */
     public enum Shell {
         BASH,
         ZSH,
         FISH
-    }
-
-    public CompletionCommand(Terminal terminal) {
-        this.terminal = terminal;
     }
 
     @Override

@@ -9,8 +9,6 @@ import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -22,12 +20,14 @@ import picocli.CommandLine.Parameters;
 public final class HookCommands {
     private HookCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return CommandGroup.group("hook", "Posts events to a chat or to another URL.")
-                .addSubcommand("put", new Put(terminal))
-                .addSubcommand("list", new ListHooks(terminal))
-                .addSubcommand("show", new Show(terminal))
-                .addSubcommand("delete", new Delete(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "hook",
+                "Posts events to a chat or to another URL.",
+                new Put(),
+                new ListHooks(),
+                new Show(),
+                new Delete());
     }
 
     private static String target(String id) {
@@ -80,10 +80,6 @@ public final class HookCommands {
                 description = "0 to 1000. Hooks with a higher priority are called first.")
         int priority;
 
-        Put(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             ObjectNode body = Endpoint.JSON.createObjectNode().put("url", url).put("priority", priority);
@@ -92,7 +88,7 @@ public final class HookCommands {
             if (!prefix.isEmpty()) {
                 body.put("prefix", prefix);
             }
-            NodeAnswer saved = ask("PUT", target(id), body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+            NodeAnswer saved = put(target(id), body);
             ObjectNode result = Endpoint.JSON.createObjectNode();
             saved.json().forEachEntry(result::set);
             try {
@@ -127,10 +123,6 @@ public final class HookCommands {
 
     @Command(name = "list", aliases = "ls", description = "Lists the hooks with the results of their last calls.")
     static final class ListHooks extends AskingCommand {
-        ListHooks(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             NodeAnswer answer = get("/v1/hooks");
@@ -173,10 +165,6 @@ public final class HookCommands {
         @Parameters(paramLabel = "<hook>")
         String id = "";
 
-        Show(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             print(get(target(id)));
@@ -190,10 +178,6 @@ public final class HookCommands {
     static final class Delete extends AskingCommand {
         @Parameters(paramLabel = "<hook>")
         String id = "";
-
-        Delete(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -3,7 +3,6 @@ package dev.parley.http.cli.kv;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -14,10 +13,6 @@ import picocli.CommandLine.Parameters;
 public final class CompactCommand extends AskingCommand {
     @Parameters(paramLabel = "<revision>", description = "The oldest revision that remains readable.")
     long revision;
-
-    public CompactCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.request.PagedListing;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import picocli.CommandLine.Command;
@@ -31,10 +30,6 @@ public final class KeyExportCommand extends AskingCommand {
 
     @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Default: all keys.")
     String prefix = "";
-
-    public KeyExportCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

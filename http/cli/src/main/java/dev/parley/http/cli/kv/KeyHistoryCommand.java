@@ -6,12 +6,9 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.Listing;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley kv history}: who changed a key, when, and to what. */
 @Command(
@@ -26,16 +23,9 @@ public final class KeyHistoryCommand extends AskingCommand {
     @Parameters(paramLabel = "<key>")
     String key = "";
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    public KeyHistoryCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
-        requireCount(spec, "--limit", limit);
+        requireCount("--limit", limit);
         Listing versions = ColumnListing.of("revision", "at", "author", "type", "value");
         long left = limit;
         String before = "";

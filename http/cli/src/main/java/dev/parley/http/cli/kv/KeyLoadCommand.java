@@ -9,7 +9,6 @@ import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,10 +29,6 @@ public final class KeyLoadCommand extends AskingCommand {
     private long applied;
     private long refused;
     private long unknown;
-
-    public KeyLoadCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

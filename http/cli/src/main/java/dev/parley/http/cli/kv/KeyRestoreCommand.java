@@ -6,7 +6,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,10 +25,6 @@ public final class KeyRestoreCommand extends AskingCommand {
 
     @Parameters(paramLabel = "<prefix>")
     String prefix = "";
-
-    public KeyRestoreCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

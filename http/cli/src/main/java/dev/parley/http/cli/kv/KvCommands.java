@@ -16,7 +16,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -28,36 +27,33 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley kv}: keys, for people and scripts. */
 public final class KvCommands {
     private KvCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new Group())
-                .addSubcommand("get", new Get(terminal))
-                .addSubcommand("put", new Put(terminal))
-                .addSubcommand("del", new Delete(terminal))
-                .addSubcommand("ls", new ListKeys(terminal))
-                .addSubcommand("watch", new Watch(terminal))
-                .addSubcommand("history", new KeyHistoryCommand(terminal))
-                .addSubcommand("txn", new TxnCommand(terminal))
-                .addSubcommand("export", new KeyExportCommand(terminal))
-                .addSubcommand("load", new KeyLoadCommand(terminal))
-                .addSubcommand("restore", new KeyRestoreCommand(terminal))
-                .addSubcommand("compact", new CompactCommand(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "kv",
+                "Reads and writes keys.",
+                new Get(),
+                new Put(),
+                new Delete(),
+                new ListKeys(),
+                new Watch(),
+                new KeyHistoryCommand(),
+                new TxnCommand(),
+                new KeyExportCommand(),
+                new KeyLoadCommand(),
+                new KeyRestoreCommand(),
+                new CompactCommand());
     }
 
     private static String path(String key) {
         return "/v1/kv/" + Endpoint.encode(key);
     }
-
-    @Command(name = "kv", description = "Reads and writes keys.", synopsisSubcommandLabel = "COMMAND")
-    static final class Group extends CommandGroup {}
 
     @Command(name = "get", description = "Prints the value of a key, byte for byte. Exit 1 when there is none.")
     static final class Get extends AskingCommand {
@@ -78,10 +74,6 @@ public final class KvCommands {
 
         @Parameters(paramLabel = "<key>")
         String key = "";
-
-        Get(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -175,13 +167,6 @@ public final class KvCommands {
         @Parameters(index = "1", arity = "0..1", paramLabel = "<value>", description = "Without it: standard input.")
         String value = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Put(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Map<String, String> headers = new HashMap<>();
@@ -196,7 +181,7 @@ public final class KvCommands {
             Duration life = keepAlive ? LeaseKeeper.duration("--ttl", ttl) : Duration.ZERO;
             String query = (ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl))
                     + (lease.isEmpty() ? "" : "?lease=" + Endpoint.encode(lease));
-            byte[] body = content(spec, 1, value);
+            byte[] body = content(1, value);
             if (keepAlive) {
                 new ServiceRegistration(endpoint, terminal, key, body, life)
                         .keep(headers, answer -> print(answer, revision(answer)));
@@ -221,10 +206,6 @@ public final class KvCommands {
 
         @Parameters(paramLabel = "<key>")
         String key = "";
-
-        Delete(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -254,16 +235,9 @@ public final class KvCommands {
         @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: every key.")
         String prefix = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        ListKeys(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            requireCount(spec, "--limit", limit);
+            requireCount("--limit", limit);
             Listing keys = Listing.lines(item -> item.path("key").asText(), "key", "mod_revision", "version", "value");
             long left = limit;
             String after = "";
@@ -300,16 +274,9 @@ public final class KvCommands {
         @Parameters(paramLabel = "<key>")
         String key = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Watch(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            requireCount(spec, "--count", count);
+            requireCount("--count", count);
             follow(
                     "/v1/watch?" + (prefix ? "prefix=" : "key=") + Endpoint.encode(key),
                     from,

@@ -7,7 +7,6 @@ import dev.parley.http.cli.shared.output.KeyValueLines;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,10 +31,6 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
     InputFile input = new InputFile();
 
     private int exitCode = ExitCode.OK;
-
-    public TxnCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public int getExitCode() {

@@ -8,29 +8,25 @@ import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.PagedListing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code parley lease}: grants, renews, shows and revokes leases. */
-@Command(
-        name = "lease",
-        description = "Grants, renews and revokes leases, which make keys and locks expire.",
-        synopsisSubcommandLabel = "COMMAND")
-public final class LeaseCommands extends CommandGroup {
+public final class LeaseCommands {
     private LeaseCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new LeaseCommands())
-                .addSubcommand(new Grant(terminal))
-                .addSubcommand(new ListLeases(terminal))
-                .addSubcommand(new Show(terminal))
-                .addSubcommand(new KeepAlive(terminal))
-                .addSubcommand(new Revoke(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "lease",
+                "Grants, renews and revokes leases, which make keys and locks expire.",
+                new Grant(),
+                new ListLeases(),
+                new Show(),
+                new KeepAlive(),
+                new Revoke());
     }
 
     @Command(name = "grant", description = "Grants a lease and prints its id.")
@@ -40,10 +36,6 @@ public final class LeaseCommands extends CommandGroup {
                 paramLabel = "<ttl>",
                 description = "The time to live, 1s to 24h. A number without a unit means seconds.")
         String ttl = "";
-
-        Grant(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -59,10 +51,6 @@ public final class LeaseCommands extends CommandGroup {
             aliases = "ls",
             description = "Lists the leases, oldest first, with their id and time to live.")
     static final class ListLeases extends AskingCommand {
-        ListLeases(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Listing leases = Listing.table(
@@ -78,10 +66,6 @@ public final class LeaseCommands extends CommandGroup {
     static final class Show extends AskingCommand {
         @Parameters(converter = OneLine.class, paramLabel = "<id>")
         String id = "";
-
-        Show(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -100,13 +84,9 @@ public final class LeaseCommands extends CommandGroup {
         @Parameters(converter = OneLine.class, paramLabel = "<id>")
         String id = "";
 
-        KeepAlive(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            NodeAnswer lease = ask("POST", LeaseKeeper.path(id) + ":keepalive", new byte[0], Map.of());
+            NodeAnswer lease = post(LeaseKeeper.path(id) + ":keepalive");
             String ttl = lease.json().path("ttl").asText();
             print(lease, "renewed " + id + " for " + ttl);
             if (!once) {
@@ -121,10 +101,6 @@ public final class LeaseCommands extends CommandGroup {
     static final class Revoke extends AskingCommand {
         @Parameters(converter = OneLine.class, paramLabel = "<id>")
         String id = "";
-
-        Revoke(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

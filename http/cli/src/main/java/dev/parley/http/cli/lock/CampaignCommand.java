@@ -9,7 +9,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,10 +47,6 @@ final class CampaignCommand extends AskingCommand {
             paramLabel = "<value>",
             description = "What the leader publishes, such as its address.")
     String value = "";
-
-    CampaignCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

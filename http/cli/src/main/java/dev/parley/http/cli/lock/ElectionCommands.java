@@ -12,31 +12,26 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley election}: elects a leader among the instances of an application. */
-@Command(
-        name = "election",
-        description = "Campaigns in leader elections, and shows their leaders.",
-        synopsisSubcommandLabel = "COMMAND")
-public final class ElectionCommands extends CommandGroup {
+public final class ElectionCommands {
     private ElectionCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new ElectionCommands())
-                .addSubcommand(new CampaignCommand(terminal))
-                .addSubcommand(new LeaderValue(terminal))
-                .addSubcommand(new Show(terminal))
-                .addSubcommand(new Observe(terminal))
-                .addSubcommand(new ListElections(terminal))
-                .addSubcommand(new Resign(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "election",
+                "Campaigns in leader elections, and shows their leaders.",
+                new CampaignCommand(),
+                new LeaderValue(),
+                new Show(),
+                new Observe(),
+                new ListElections(),
+                new Resign());
     }
 
     private static String path(String name) {
@@ -49,10 +44,6 @@ public final class ElectionCommands extends CommandGroup {
     static final class LeaderValue extends AskingCommand {
         @Parameters(converter = OneLine.class, paramLabel = "<election>")
         String name = "";
-
-        LeaderValue(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -76,10 +67,6 @@ public final class ElectionCommands extends CommandGroup {
         @Parameters(converter = OneLine.class, paramLabel = "<election>")
         String name = "";
 
-        Show(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             print(get(path(name)));
@@ -98,16 +85,9 @@ public final class ElectionCommands extends CommandGroup {
         @Parameters(converter = OneLine.class, paramLabel = "<election>")
         String name = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Observe(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            requireCount(spec, "--count", count);
+            requireCount("--count", count);
             Listing leaders = ColumnListing.of("leader.token", "leader.candidate", "leader.value");
             ServerSentEvents.readStates(
                     endpoint, terminal, path(name) + "/watch", count, state -> print(List.of(state), leaders));
@@ -119,10 +99,6 @@ public final class ElectionCommands extends CommandGroup {
             aliases = "ls",
             description = "Lists the elections that are in use, each with its leader's token, name and value.")
     static final class ListElections extends AskingCommand {
-        ListElections(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Listing elections = ColumnListing.of("name", "leader.token", "leader.candidate", "leader.value");
@@ -139,10 +115,6 @@ public final class ElectionCommands extends CommandGroup {
 
         @Parameters(index = "1", paramLabel = "<token>", description = "As parley election show prints it.")
         long token;
-
-        Resign(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

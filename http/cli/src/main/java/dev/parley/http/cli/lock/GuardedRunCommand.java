@@ -5,7 +5,6 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -52,10 +51,6 @@ public final class GuardedRunCommand extends AskingCommand implements IExitCodeG
     List<String> program = List.of();
 
     private int exitCode = ExitCode.OK;
-
-    public GuardedRunCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public int getExitCode() {

@@ -9,7 +9,6 @@ import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.PagedListing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,20 +19,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code parley locks}. The name is a plural because every word after {@code parley lock} is the name of a lock. */
-@Command(
-        name = "locks",
-        description =
-                "Lists, shows, acquires and releases locks and semaphores. To hold a lock while a program runs, use parley lock.",
-        synopsisSubcommandLabel = "COMMAND")
-public final class LocksCommands extends CommandGroup {
+public final class LocksCommands {
     private LocksCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new LocksCommands())
-                .addSubcommand(new ListLocks(terminal))
-                .addSubcommand(new Show(terminal))
-                .addSubcommand(new Acquire(terminal))
-                .addSubcommand(new Release(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "locks",
+                "Lists, shows, acquires and releases locks and semaphores. To hold a lock while a program runs, use parley lock.",
+                new ListLocks(),
+                new Show(),
+                new Acquire(),
+                new Release());
     }
 
     /** Locks and semaphores have separate names, so a command has to be told which of them it is about. */
@@ -71,10 +67,6 @@ public final class LocksCommands extends CommandGroup {
         @Mixin
         LockOrSemaphore kind = new LockOrSemaphore();
 
-        ListLocks(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Listing clients = clients();
@@ -101,10 +93,6 @@ public final class LocksCommands extends CommandGroup {
 
         @Parameters(converter = OneLine.class, paramLabel = "<name>")
         String name = "";
-
-        Show(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -138,10 +126,6 @@ public final class LocksCommands extends CommandGroup {
         @Parameters(converter = OneLine.class, paramLabel = "<name>")
         String name = "";
 
-        Acquire(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, lease);
@@ -161,10 +145,6 @@ public final class LocksCommands extends CommandGroup {
 
         @Parameters(index = "1", paramLabel = "<token>", description = "As parley locks show prints it.")
         long token;
-
-        Release(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -5,8 +5,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -19,10 +17,6 @@ public final class DrainCommand extends AskingCommand {
     @Parameters(converter = OneLine.class, paramLabel = "<id>")
     String id = "";
 
-    public DrainCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         if (id.equals("self") && endpoint.nodes(terminal).stream().distinct().count() > 1) {
@@ -30,7 +24,7 @@ public final class DrainCommand extends AskingCommand {
                     ExitCode.USAGE,
                     "self is ambiguous with several endpoints; give the node's id, or a single --endpoint");
         }
-        ask("POST", "/v1/members/" + Endpoint.encodeName(id) + ":drain", new byte[0], Map.of());
+        post("/v1/members/" + Endpoint.encodeName(id) + ":drain");
         print(Endpoint.JSON.createObjectNode().put("draining", id), "draining " + id);
     }
 }

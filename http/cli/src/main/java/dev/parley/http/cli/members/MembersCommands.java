@@ -5,8 +5,6 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
-import dev.parley.http.cli.shared.terminal.Terminal;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -18,28 +16,20 @@ public final class MembersCommands {
 
     private MembersCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new Group())
-                .addSubcommand("list", new ListMembers(terminal))
-                .addSubcommand("promote", new Promote(terminal))
-                .addSubcommand("demote", new Demote(terminal))
-                .addSubcommand("replace", new Replace(terminal))
-                .addSubcommand("drain", new DrainCommand(terminal))
-                .addSubcommand("remove", new Remove(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "members",
+                "Lists, drains and removes registered nodes, and changes which of them vote.",
+                new ListMembers(),
+                new Promote(),
+                new Demote(),
+                new Replace(),
+                new DrainCommand(),
+                new Remove());
     }
-
-    @Command(
-            name = "members",
-            description = "Lists, drains and removes registered nodes, and changes which of them vote.",
-            synopsisSubcommandLabel = "COMMAND")
-    static final class Group extends CommandGroup {}
 
     @Command(name = "list", aliases = "ls", description = "Prints the registered nodes.")
     static final class ListMembers extends AskingCommand {
-        ListMembers(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Listing members =
@@ -61,13 +51,9 @@ public final class MembersCommands {
         @Parameters(paramLabel = "<id>")
         String id = "";
 
-        Promote(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            ask("POST", "/v1/members/" + Endpoint.encodeName(id) + ":promote?" + TIMEOUT, new byte[0], Map.of());
+            post("/v1/members/" + Endpoint.encodeName(id) + ":promote?" + TIMEOUT);
             print(Endpoint.JSON.createObjectNode().put("promoted", id), "promoted " + id);
         }
     }
@@ -77,13 +63,9 @@ public final class MembersCommands {
         @Parameters(paramLabel = "<id>")
         String id = "";
 
-        Demote(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            ask("POST", "/v1/members/" + Endpoint.encodeName(id) + ":demote?" + TIMEOUT, new byte[0], Map.of());
+            post("/v1/members/" + Endpoint.encodeName(id) + ":demote?" + TIMEOUT);
             print(Endpoint.JSON.createObjectNode().put("demoted", id), "demoted " + id);
         }
     }
@@ -98,18 +80,10 @@ public final class MembersCommands {
         @Parameters(index = "1", paramLabel = "<new>")
         String successor = "";
 
-        Replace(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            ask(
-                    "POST",
-                    "/v1/members/" + Endpoint.encodeName(former) + ":replace?" + TIMEOUT + "&by="
-                            + Endpoint.encode(successor),
-                    new byte[0],
-                    Map.of());
+            post("/v1/members/" + Endpoint.encodeName(former) + ":replace?" + TIMEOUT + "&by="
+                    + Endpoint.encode(successor));
             print(
                     Endpoint.JSON.createObjectNode().put("demoted", former).put("promoted", successor),
                     "replaced " + former + " by " + successor);
@@ -123,10 +97,6 @@ public final class MembersCommands {
     static final class Remove extends AskingCommand {
         @Parameters(paramLabel = "<id>")
         String id = "";
-
-        Remove(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -2,9 +2,9 @@ package dev.parley.http.cli.node;
 
 import dev.parley.http.cli.cert.SecureNodes;
 import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.FreePorts;
 import dev.parley.http.node.LocalAddress;
 import dev.parley.http.node.config.ConfigSources;
@@ -25,10 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code parley cluster}: several nodes on this machine, each a process. */
 @Command(
@@ -36,12 +33,11 @@ import picocli.CommandLine.Spec;
         description = "Runs a cluster on this machine, each node a process of its own. Prints a line for each, then"
                 + " ready. A node that dies is reported and not restarted. Started again with the same --data it"
                 + " continues.")
-public final class ClusterCommand implements Runnable {
+public final class ClusterCommand extends BaseCommand implements Runnable {
     private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
     private static final int NODES_MAX = 9;
     private static final int PORT_MIN = 1024;
 
-    private final Terminal terminal;
     private final List<NodeProcess> processes = new ArrayList<>();
     private final Set<String> dead = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean stopping = new AtomicBoolean();
@@ -77,26 +73,16 @@ public final class ClusterCommand implements Runnable {
     @Option(names = "--log-format", paramLabel = "<text or json>", description = "Of the nodes' log files.")
     private String logFormat = "text";
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    public ClusterCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     @Override
     public void run() {
         if (nodes < 1 || nodes > NODES_MAX) {
-            throw new ParameterException(
-                    spec.commandLine(), "--nodes must be from 1 to " + NODES_MAX + ", was " + nodes);
+            throw usageError("--nodes must be from 1 to " + NODES_MAX + ", was " + nodes);
         }
         if (port < PORT_MIN || port + nodes > 65_536) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--port must be from " + PORT_MIN + " to " + (65_536 - nodes) + ", was " + port);
+            throw usageError("--port must be from " + PORT_MIN + " to " + (65_536 - nodes) + ", was " + port);
         }
         if (voters.filter(count -> count != 3 && count != 5).isPresent()) {
-            throw new ParameterException(spec.commandLine(), "--voters must be 3 or 5, was " + voters.get());
+            throw usageError("--voters must be 3 or 5, was " + voters.get());
         }
         var layout =
                 ClusterLayout.in(data, nodes, firstPort(), voters.orElse(nodes)).onFreePorts();
@@ -180,7 +166,7 @@ public final class ClusterCommand implements Runnable {
 
     /** Ports that were asked for have to be free; else the nodes listen where there is room. */
     private int firstPort() {
-        if (!spec.commandLine().getParseResult().hasMatchedOption("--port")) {
+        if (!hasOption("--port")) {
             int free = new FreePorts(FreePorts.HOST).row(port, nodes);
             if (free != port) {
                 terminal.err()

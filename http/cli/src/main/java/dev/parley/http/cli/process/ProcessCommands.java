@@ -8,16 +8,12 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.Texts;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley process}: singletons and other processes. */
 public final class ProcessCommands {
@@ -25,23 +21,19 @@ public final class ProcessCommands {
 
     private ProcessCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new Group())
-                .addSubcommand("ls", new ListProcesses(terminal))
-                .addSubcommand("get", new Get(terminal))
-                .addSubcommand("logs", new ProcessLogsCommand(terminal))
-                .addSubcommand("start", new Start(terminal))
-                .addSubcommand("stop", steering(terminal, "stop", "Stops a process; it stays registered."))
-                .addSubcommand("restart", steering(terminal, "restart", "Stops a process and starts it anew."))
-                .addSubcommand("migrate", new Migrate(terminal))
-                .addSubcommand("rm", new Remove(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "process",
+                "Starts, shows, moves and stops processes.",
+                new ListProcesses(),
+                new Get(),
+                new ProcessLogsCommand(),
+                new Start(),
+                CommandGroup.named("stop", "Stops a process; it stays registered.", new Steer("stop")),
+                CommandGroup.named("restart", "Stops a process and starts it anew.", new Steer("restart")),
+                new Migrate(),
+                new Remove());
     }
-
-    @Command(
-            name = "process",
-            description = "Starts, shows, moves and stops processes.",
-            synopsisSubcommandLabel = "COMMAND")
-    static final class Group extends CommandGroup {}
 
     private static String line(JsonNode process) {
         return String.format(
@@ -55,10 +47,6 @@ public final class ProcessCommands {
 
     @Command(name = "ls", aliases = "list", description = "Prints name, kind, state, node and token of each process.")
     static final class ListProcesses extends AskingCommand {
-        ListProcesses(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Listing processes = Listing.table(
@@ -79,10 +67,6 @@ public final class ProcessCommands {
     static final class Get extends AskingCommand {
         @Parameters(paramLabel = "<name>")
         String name = "";
-
-        Get(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -107,13 +91,6 @@ public final class ProcessCommands {
         @Parameters(index = "1", paramLabel = "<kind>")
         String kind = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Start(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             ObjectNode body = object("--spec", specification);
@@ -130,16 +107,8 @@ public final class ProcessCommands {
             if (Endpoint.readJson(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode object) {
                 return object;
             }
-            throw new ParameterException(
-                    spec.commandLine(),
-                    option + " must be a JSON object, was " + Texts.shortened(text, SHOWN_CHARS_MAX));
+            throw usageError(option + " must be a JSON object, was " + Texts.shortened(text, SHOWN_CHARS_MAX));
         }
-    }
-
-    private static CommandLine steering(Terminal terminal, String wish, String description) {
-        var line = new CommandLine(new Steer(terminal, wish));
-        line.getCommandSpec().usageMessage().description(description);
-        return line;
     }
 
     @Command
@@ -149,8 +118,7 @@ public final class ProcessCommands {
         @Parameters(paramLabel = "<name>")
         String name = "";
 
-        Steer(Terminal terminal, String wish) {
-            super(terminal);
+        Steer(String wish) {
             this.wish = wish;
         }
 
@@ -171,10 +139,6 @@ public final class ProcessCommands {
 
         @Parameters(paramLabel = "<name>")
         String name = "";
-
-        Migrate(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -202,10 +166,6 @@ public final class ProcessCommands {
     static final class Remove extends AskingCommand {
         @Parameters(paramLabel = "<name>")
         String name = "";
-
-        Remove(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

@@ -5,7 +5,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ServerSentEvents;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,10 +33,6 @@ public final class ProcessLogsCommand extends AskingCommand {
 
     @Parameters(converter = OneLine.class, paramLabel = "<name>")
     String name = "";
-
-    public ProcessLogsCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -9,16 +9,12 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Version;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley prove}: checks what a node says of a key, without believing it. */
 @Command(
@@ -40,13 +36,6 @@ public final class ProveCommand extends AskingCommand {
     @Parameters(paramLabel = "<key>")
     String key = "";
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    public ProveCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         String at = revision >= 0 ? "?revision=" + revision : "";
@@ -56,8 +45,7 @@ public final class ProveCommand extends AskingCommand {
         Root root = ProofCheck.inclusion(key, version, proof);
         if (!since.isEmpty()) {
             Root earlier = Root.parse(since)
-                    .orElseThrow(() -> new ParameterException(
-                            spec.commandLine(), "--since must be a root as this command prints it, was " + since));
+                    .orElseThrow(() -> usageError("--since must be a root as this command prints it, was " + since));
             ProofCheck.consistency(
                     earlier,
                     root,

@@ -5,42 +5,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.config.Units;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley quota}: how much may be stored under keys that begin alike. */
 public final class QuotaCommands {
     private QuotaCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new Group())
-                .addSubcommand("put", new Put(terminal))
-                .addSubcommand("list", new ListQuotas(terminal))
-                .addSubcommand("delete", new Delete(terminal));
-    }
-
-    @Command(
-            name = "quota",
-            description = "Limits how much may be stored under keys that begin alike.",
-            synopsisSubcommandLabel = "COMMAND")
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(spec.commandLine(), "a command is missing: put, list or delete");
-        }
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "quota",
+                "Limits how much may be stored under keys that begin alike.",
+                new Put(),
+                new ListQuotas(),
+                new Delete());
     }
 
     @Command(name = "put", aliases = "set", description = "Makes a quota, or changes it.")
@@ -59,13 +43,6 @@ public final class QuotaCommands {
         @Parameters(paramLabel = "<prefix>", description = "In quotes and with a star, as in 'orders/*'.")
         String prefix = "";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Put(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             ObjectNode body = Endpoint.JSON.createObjectNode();
@@ -74,25 +51,19 @@ public final class QuotaCommands {
                 body.put("bytes", size());
             }
             if (body.isEmpty()) {
-                throw new ParameterException(spec.commandLine(), "--keys or --bytes is missing");
+                throw usageError("--keys or --bytes is missing");
             }
-            byte[] content = body.toString().getBytes(StandardCharsets.UTF_8);
-            print(ask("PUT", "/v1/quotas/" + Endpoint.encode(prefix), content, JSON), "quota for " + prefix);
+            print(put("/v1/quotas/" + Endpoint.encode(prefix), body), "quota for " + prefix);
         }
 
         private long size() {
             return Units.bytes(bytes.matches("\\d+") ? bytes + "B" : bytes)
-                    .orElseThrow(() -> new ParameterException(
-                            spec.commandLine(), "--bytes must be a number or a size, such as 64MiB, was " + bytes));
+                    .orElseThrow(() -> usageError("--bytes must be a number or a size, such as 64MiB, was " + bytes));
         }
     }
 
     @Command(name = "list", aliases = "ls", description = "Prints each quota with what is used of it.")
     static final class ListQuotas extends AskingCommand {
-        ListQuotas(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             Listing quotas =
@@ -122,10 +93,6 @@ public final class QuotaCommands {
     static final class Delete extends AskingCommand {
         @Parameters(paramLabel = "<prefix>", description = "As in 'orders/*'.")
         String prefix = "";
-
-        Delete(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {

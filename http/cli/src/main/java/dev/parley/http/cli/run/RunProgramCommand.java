@@ -3,13 +3,13 @@ package dev.parley.http.cli.run;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.child.PosixSignals;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
 import dev.parley.http.cli.shared.terminal.GivenOptions;
 import dev.parley.http.cli.shared.terminal.HostName;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.node.config.Units;
 import java.nio.file.Files;
@@ -24,10 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code parley run}: reads and validates the options, and hands them to {@link RunLoop}. */
 @Command(
@@ -35,7 +33,7 @@ import picocli.CommandLine.Spec;
         description = "Runs a program with its configuration, and follows changes. The program gets variables such as"
                 + " DB_POOL, or a file. A change with which it fails is rejected, which stops a roll-out, and the program"
                 + " gets its former configuration back. Exits as the program does.")
-public final class RunProgramCommand implements Callable<Integer> {
+public final class RunProgramCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             split = ",",
@@ -141,15 +139,6 @@ public final class RunProgramCommand implements Callable<Integer> {
             paramLabel = "<program>",
             description = "With its arguments. Put -- before it.")
     List<String> program = List.of();
-
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    private final Terminal terminal;
-
-    public RunProgramCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     @SuppressWarnings("try") // The signal handlers only have to be installed while the loop runs.

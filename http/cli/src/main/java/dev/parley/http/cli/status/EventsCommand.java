@@ -7,13 +7,10 @@ import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.request.ServerSentEvents;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code parley events}: what has happened in the cluster and on the node that is asked. */
 @Command(
@@ -38,16 +35,9 @@ public final class EventsCommand extends AskingCommand {
     @Option(names = "--count", paramLabel = "<count>", description = "Exits after this many events.")
     long count = Long.MAX_VALUE;
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
-
-    public EventsCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
-        requireCount(spec, "--count", count);
+        requireCount("--count", count);
         Listing listing = ColumnListing.of("at", "node", "name", "data");
         String path = "/v1/events?limit=" + PAGE_SIZE
                 + (category.isEmpty() ? "" : "&category=" + Endpoint.encode(category.toLowerCase(Locale.ROOT)));

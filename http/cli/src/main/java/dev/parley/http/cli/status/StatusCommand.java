@@ -1,16 +1,11 @@
 package dev.parley.http.cli.status;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 
 /** {@code parley status}: what one node says of itself. */
 @Command(name = "status", description = "Prints what a node says of itself and of its cluster.")
 public final class StatusCommand extends AskingCommand {
-    public StatusCommand(Terminal terminal) {
-        super(terminal);
-    }
-
     @Override
     public void run() {
         print(get("/v1/status"));

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.training;
 
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
  * requests, TLS, JSON and listings. The JVM loads the whole cache at every start, which is why commands do not share the cache of nodes.
  */
 @Command(name = "train-client", hidden = true, description = "Runs typical commands against the node of parley train.")
-public final class TrainClientCommand implements Runnable {
+public final class TrainClientCommand extends BaseCommand implements Runnable {
     /** Marks the environment that {@link TrainCommand} has prepared. */
     static final String TRAINING = "PARLEY_TRAINING";
 
@@ -27,13 +27,11 @@ public final class TrainClientCommand implements Runnable {
             "config list train/",
             "status");
 
-    private final Terminal terminal;
     private final ToIntFunction<List<String>> commandLine;
 
     /** @param commandLine runs a command and returns its exit code */
-    public TrainClientCommand(Terminal terminal, ToIntFunction<List<String>> commandLine) {
+    public TrainClientCommand(ToIntFunction<List<String>> commandLine) {
         this.commandLine = commandLine;
-        this.terminal = terminal;
     }
 
     @Override

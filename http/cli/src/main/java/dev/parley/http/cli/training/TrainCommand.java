@@ -12,9 +12,9 @@ import dev.parley.http.cli.cert.SecureNodes;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.node.config.Units;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
  * they are used, so that the next node compiles them at once.
  */
 @Command(name = "train", hidden = true, description = "Starts a node, writes and reads, and stops it again.")
-public final class TrainCommand implements Runnable {
+public final class TrainCommand extends BaseCommand implements Runnable {
     private static final int REQUESTS = 20;
     private static final int ROUNDS = 3;
     private static final int CONNECTIONS = 64;
@@ -46,8 +46,6 @@ public final class TrainCommand implements Runnable {
     private static final int VALUE_BYTES = 128;
     private static final int LINES_PER_BULK = 1_000;
     private static final int CLUSTER = 3;
-
-    private final Terminal terminal;
 
     @Option(names = "--data", required = true)
     private Path data = Path.of("");
@@ -61,10 +59,6 @@ public final class TrainCommand implements Runnable {
 
     @Parameters(description = "A program to run against the node with TLS: the JVM that learns from train-client.")
     private List<String> client = List.of();
-
-    public TrainCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     @Override
     public void run() {

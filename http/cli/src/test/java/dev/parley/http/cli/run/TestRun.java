@@ -40,7 +40,8 @@ final class TestRun implements AutoCloseable {
     }
 
     static RunOptions options(List<String> words) {
-        var command = new RunProgramCommand(terminal(Map.of()));
+        var command = new RunProgramCommand();
+        command.attach(terminal(Map.of()));
         new CommandLine(command).parseArgs(words.toArray(String[]::new));
         return command.options();
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.terminal.FreeText;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,10 +30,6 @@ public final class ApplyCommand extends FilesCommand {
             paramLabel = "<text>",
             description = "Kept in the history.")
     String comment = "";
-
-    public ApplyCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -8,7 +8,6 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,9 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
 abstract class FilesCommand extends AskingCommand {
@@ -27,9 +24,6 @@ abstract class FilesCommand extends AskingCommand {
 
     @Mixin
     FileOptions options = new FileOptions();
-
-    @Spec
-    CommandSpec spec = CommandSpec.create();
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private final List<UnfilledLayer> unfilled = new ArrayList<>();
@@ -42,10 +36,6 @@ abstract class FilesCommand extends AskingCommand {
 
     /** The revision of the first answer, at which all other layers are read. */
     private Optional<Long> revision = Optional.empty();
-
-    FilesCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     /** Parses all files before the first request, then reads all their layers at one revision. */
     final FilePlan plan() {
@@ -178,7 +168,7 @@ abstract class FilesCommand extends AskingCommand {
     }
 
     final ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
+        return usageError(message);
     }
 
     private void warn(String warning) {

@@ -2,7 +2,6 @@ package dev.parley.http.cli.config.files;
 
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -11,10 +10,6 @@ import picocli.CommandLine.Option;
 public final class PlanCommand extends FilesCommand {
     @Option(names = "--exit-code", description = "Exits with 1 if something differs.")
     boolean failOnDifference;
-
-    public PlanCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     @Override
     public void run() {

@@ -9,18 +9,13 @@ import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
-import dev.parley.http.cli.shared.terminal.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The subcommands of {@code parley config} that set, remove and list protections and freezes. */
 public final class ProtectionCommands {
@@ -29,13 +24,13 @@ public final class ProtectionCommands {
 
     private ProtectionCommands() {}
 
-    public static CommandLine addTo(CommandLine config, Terminal terminal) {
-        return config.addSubcommand(new Protect(terminal))
-                .addSubcommand(new Unprotect(terminal))
-                .addSubcommand(new ListProtections(terminal))
-                .addSubcommand(new Freeze(terminal))
-                .addSubcommand(new Unfreeze(terminal))
-                .addSubcommand(new ListFreezes(terminal));
+    public static CommandLine addTo(CommandLine config) {
+        return config.addSubcommand(new Protect())
+                .addSubcommand(new Unprotect())
+                .addSubcommand(new ListProtections())
+                .addSubcommand(new Freeze())
+                .addSubcommand(new Unfreeze())
+                .addSubcommand(new ListFreezes());
     }
 
     private static String rules(JsonNode protection) {
@@ -55,10 +50,6 @@ public final class ProtectionCommands {
     abstract static class ScopedCommand extends AskingCommand {
         @Mixin
         ScopeOptions scope = new ScopeOptions();
-
-        ScopedCommand(Terminal terminal) {
-            super(terminal);
-        }
 
         final void printWithWarnings(String text) {
             ObjectNode result = scope.json();
@@ -105,13 +96,6 @@ public final class ProtectionCommands {
                 description = "With --staged, the shortest first stage. Default: ${DEFAULT-VALUE}.")
         String minDuration = "1m";
 
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        Protect(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             ObjectNode body =
@@ -120,20 +104,16 @@ public final class ProtectionCommands {
             except.forEach(body.putArray("except")::add);
             if (isStaged) {
                 body.put("min_duration", minDuration);
-            } else if (spec.commandLine().getParseResult().hasMatchedOption("--min-duration")) {
-                throw new ParameterException(spec.commandLine(), "--min-duration needs --staged");
+            } else if (hasOption("--min-duration")) {
+                throw usageError("--min-duration needs --staged");
             }
-            ask("PUT", PROTECTIONS + scope.query(), body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+            put(PROTECTIONS + scope.query(), body);
             printWithWarnings("protected " + scope.text() + ": " + rules(body));
         }
     }
 
     @Command(name = "unprotect", description = "Removes the protection of a profile or prefix.")
     static final class Unprotect extends ScopedCommand {
-        Unprotect(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             delete(PROTECTIONS + scope.query());
@@ -143,10 +123,6 @@ public final class ProtectionCommands {
 
     @Command(name = "protections", description = "Lists the protections and what they require.")
     static final class ListProtections extends AskingCommand {
-        ListProtections(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             print(
@@ -173,10 +149,6 @@ public final class ProtectionCommands {
                 description = "The reason, which is shown to users whose changes are refused.")
         String comment = "";
 
-        Freeze(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             String query = scope.query() + (comment.isEmpty() ? "" : "&comment=" + Endpoint.encode(comment));
@@ -187,10 +159,6 @@ public final class ProtectionCommands {
 
     @Command(name = "unfreeze", description = "Ends a freeze. Paused roll-outs stay paused until they are continued.")
     static final class Unfreeze extends ScopedCommand {
-        Unfreeze(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             delete(FREEZES + scope.query());
@@ -217,10 +185,6 @@ public final class ProtectionCommands {
 
     @Command(name = "freezes", description = "Lists the freezes.")
     static final class ListFreezes extends AskingCommand {
-        ListFreezes(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             print(

@@ -6,29 +6,25 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.FreeText;
-import dev.parley.http.cli.shared.terminal.Terminal;
-import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code parley config review}: changes that wait for the approval of another user. */
-@Command(
-        name = "review",
-        description = "Lists, approves and rejects the changes that were requested with --review.",
-        synopsisSubcommandLabel = "COMMAND")
-public final class ReviewCommands extends CommandGroup {
+public final class ReviewCommands {
     private static final String REVIEWS = "/v1/config-reviews";
 
     private ReviewCommands() {}
 
-    public static CommandLine line(Terminal terminal) {
-        return new CommandLine(new ReviewCommands())
-                .addSubcommand(new ListReviews(terminal))
-                .addSubcommand(new Show(terminal))
-                .addSubcommand(new Approve(terminal))
-                .addSubcommand(new Reject(terminal));
+    public static CommandLine line() {
+        return CommandGroup.of(
+                "review",
+                "Lists, approves and rejects the changes that were requested with --review.",
+                new ListReviews(),
+                new Show(),
+                new Approve(),
+                new Reject());
     }
 
     private static String path(String id) {
@@ -39,10 +35,6 @@ public final class ReviewCommands extends CommandGroup {
     static final class ListReviews extends AskingCommand {
         @Option(names = "--open", description = "Lists only the reviews that are waiting for approval.")
         boolean isOpenOnly;
-
-        ListReviews(Terminal terminal) {
-            super(terminal);
-        }
 
         @Override
         public void run() {
@@ -60,10 +52,6 @@ public final class ReviewCommands extends CommandGroup {
         @Parameters(paramLabel = "<id>")
         String id = "";
 
-        Show(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             NodeAnswer review = get(path(id));
@@ -78,13 +66,9 @@ public final class ReviewCommands extends CommandGroup {
         @Parameters(paramLabel = "<id>")
         String id = "";
 
-        Approve(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
-            NodeAnswer review = ask("POST", path(id) + ":approve", new byte[0], Map.of());
+            NodeAnswer review = post(path(id) + ":approve");
             print(review, ReviewText.status(review.json()));
         }
     }
@@ -101,14 +85,10 @@ public final class ReviewCommands extends CommandGroup {
         @Parameters(paramLabel = "<id>")
         String id = "";
 
-        Reject(Terminal terminal) {
-            super(terminal);
-        }
-
         @Override
         public void run() {
             String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
-            NodeAnswer review = ask("POST", path(id) + ":reject" + query, new byte[0], Map.of());
+            NodeAnswer review = post(path(id) + ":reject" + query);
             print(review, ReviewText.status(review.json()));
         }
     }

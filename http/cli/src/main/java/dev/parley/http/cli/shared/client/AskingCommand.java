@@ -8,15 +8,12 @@ import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.output.WaitNotice;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** A command that asks a running node and prints what it says. */
 public abstract class AskingCommand extends PrintingCommand {
@@ -27,10 +24,6 @@ public abstract class AskingCommand extends PrintingCommand {
 
     @Mixin
     protected final Endpoint endpoint = new Endpoint();
-
-    protected AskingCommand(Terminal terminal) {
-        super(terminal);
-    }
 
     /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
     public final NodeAnswer get(String path) {
@@ -52,9 +45,19 @@ public abstract class AskingCommand extends PrintingCommand {
         return ask("POST", path, body.toString().getBytes(StandardCharsets.UTF_8), JSON);
     }
 
+    /** Sends a POST without a body. The path must be encoded already. */
+    public final NodeAnswer post(String path) {
+        return ask("POST", path, new byte[0], Map.of());
+    }
+
+    /** Sends a PUT with a JSON body. The path must be encoded already. */
+    public NodeAnswer put(String path, ObjectNode body) {
+        return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+    }
+
     /** The argument when there was one, if only an empty one; else what comes from standard input. */
-    public final byte[] content(CommandSpec spec, int position, String argument) {
-        if (spec.commandLine().getParseResult().hasMatchedPositional(position)) {
+    public final byte[] content(int position, String argument) {
+        if (hasArgument(position)) {
             return argument.getBytes(StandardCharsets.UTF_8);
         }
         return terminal.readAll("the value");
@@ -98,9 +101,9 @@ public abstract class AskingCommand extends PrintingCommand {
         }
     }
 
-    public static void requireCount(CommandSpec spec, String flag, long count) {
+    protected final void requireCount(String flag, long count) {
         if (count < 1) {
-            throw new ParameterException(spec.commandLine(), flag + " must be 1 or more, was " + count);
+            throw usageError(flag + " must be 1 or more, was " + count);
         }
     }
 

@@ -2,21 +2,16 @@ package dev.parley.http.cli.shared.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.terminal.BaseCommand;
 import dev.parley.http.cli.shared.terminal.StreamKind;
-import dev.parley.http.cli.shared.terminal.Terminal;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
 /** A command that prints what it found in the form that was chosen. */
-public abstract class PrintingCommand implements Runnable {
-    protected final Terminal terminal;
+public abstract class PrintingCommand extends BaseCommand implements Runnable {
 
     @Mixin
     protected final OutputForm form = new OutputForm();
-
-    protected PrintingCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     /** @param text for people, when no form was chosen */
     protected final void print(JsonNode found, String text) {

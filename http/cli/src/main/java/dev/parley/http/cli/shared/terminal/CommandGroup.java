@@ -3,52 +3,36 @@ package dev.parley.http.cli.shared.terminal;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** A command that only groups subcommands. If it is run without one, it names them. */
-public abstract class CommandGroup implements Runnable {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+@Command(synopsisSubcommandLabel = "COMMAND")
+public final class CommandGroup extends BaseCommand implements Runnable {
+    private CommandGroup() {}
+
+    /** @param subcommands annotated commands or {@link CommandLine}s, in the order in which the help lists them */
+    public static CommandLine of(String name, String description, Object... subcommands) {
+        CommandLine group = named(name, description, new CommandGroup());
+        for (Object subcommand : subcommands) {
+            group.addSubcommand(subcommand);
+        }
+        return group;
+    }
+
+    /** Sets the name and description of a command whose class implements several commands. */
+    public static CommandLine named(String name, String description, BaseCommand command) {
+        var line = new CommandLine(command);
+        line.getCommandSpec().name(name).usageMessage().description(description);
+        return line;
+    }
 
     @Override
-    public final void run() {
+    public void run() {
         List<String> names = spec.subcommands().values().stream()
                 .map(CommandLine::getCommandName)
                 .distinct()
                 .toList();
-        throw new ParameterException(
-                spec.commandLine(),
-                "a command is missing: " + String.join(", ", names.subList(0, names.size() - 1)) + " or "
-                        + names.getLast());
-    }
-
-    /** A command that consists of others. */
-    public static CommandLine group(String name, String description) {
-        CommandLine line = new CommandLine(new Group());
-        line.getCommandSpec().name(name).usageMessage().description(description).synopsisSubcommandLabel("COMMAND");
-        return line;
-    }
-
-    /** One class can be several commands; each says what it does itself. */
-    public static CommandLine described(Object command, String description) {
-        CommandLine line = new CommandLine(command);
-        line.getCommandSpec().usageMessage().description(description);
-        return line;
-    }
-
-    @Command
-    static final class Group implements Runnable {
-        @Spec
-        CommandSpec spec = CommandSpec.create();
-
-        @Override
-        public void run() {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "a command is missing: "
-                            + String.join(", ", spec.subcommands().keySet()));
-        }
+        String allButLast = String.join(", ", names.subList(0, names.size() - 1));
+        throw usageError(
+                "a command is missing: " + (allButLast.isEmpty() ? "" : allButLast + " or ") + names.getLast());
     }
 }
