@@ -1,9 +1,12 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerStack;
 import dev.parley.http.appconfig.MergedConfig;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,8 @@ public final class ApplicationLayers {
 
     /** Only one body is kept, because the cache's estimate of a merge's size includes one. */
     private final AtomicReference<@Nullable Body> lastBody;
+
+    private volatile @Nullable ApplicationLayers opened;
 
     ApplicationLayers(LayerStack stack, MergedConfig merged) {
         this(stack, merged, new AtomicReference<>());
@@ -34,6 +39,20 @@ public final class ApplicationLayers {
         return new ApplicationLayers(new LayerStack(revision, stack.layers()), merged, lastBody);
     }
 
+    /**
+     * These layers with their secrets in plain text, for a caller whose permission has been checked. The result is kept, so that a fleet costs
+     * one decryption and one merge. That exposes nothing new to a heap dump, because the keys are in the same heap.
+     */
+    ApplicationLayers opened(UnaryOperator<ConfigLayer> open) {
+        ApplicationLayers result = opened;
+        if (result == null) {
+            List<ConfigLayer> layers = stack.layers().stream().map(open).toList();
+            result = new ApplicationLayers(new LayerStack(stack.revision(), layers), MergedConfig.of(layers));
+            opened = result;
+        }
+        return result;
+    }
+
     public LayerStack stack() {
         return stack;
     }
@@ -47,7 +66,7 @@ public final class ApplicationLayers {
      *
      * @param render may depend only on the entries and on the form, so a form that shows the revision must include it in its name
      */
-    byte[] body(String form, Supplier<byte[]> render) {
+    public byte[] body(String form, Supplier<byte[]> render) {
         Body body = lastBody.get();
         if (body == null || !body.form().equals(form)) {
             body = new Body(form, render.get());

@@ -3,7 +3,6 @@ package dev.parley.http.api.config;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.config.DigestReads.Content;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
@@ -11,8 +10,7 @@ import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
@@ -75,20 +73,36 @@ public final class ApplicationReads {
                 .toList();
         Optional<InstanceRegistry.Visit> visit =
                 ConfigClients.client(request, params).map(client -> instances.visit(query, client));
-        CompletableFuture<Supplier<Answer>> result = reads.start(request, params, ranges, (read, reserveHeap) -> {
-            Content content = content(request.caller(), read, reserveHeap, query, response);
+        DigestReads.PendingRead pending = reads.prepare(request, params);
+        try {
+            return pending.start(ranges, read -> evaluate(request.caller(), pending, read, query, visit, response))
+                    .whenComplete((answer, failure) -> visit.ifPresent(InstanceRegistry.Visit::end));
+        } catch (RuntimeException failure) {
+            visit.ifPresent(InstanceRegistry.Visit::end);
+            throw failure;
+        }
+    }
+
+    private Answer evaluate(
+            Caller caller,
+            DigestReads.PendingRead pending,
+            OpenRead read,
+            Query query,
+            Optional<InstanceRegistry.Visit> visit,
+            Function<ApplicationLayers, Answer> response) {
+        try (DigestEvaluation evaluation = pending.evaluation(read)) {
+            MergeCache.Result merge = authorizedMerge(caller, read, evaluation::reserveHeap, query);
             visit.ifPresent(InstanceRegistry.Visit::admit);
-            return content;
-        });
-        // A long poll is evaluated before the result completes, and any other read when the response is asked for.
-        Runnable endVisit = () -> visit.ifPresent(InstanceRegistry.Visit::end);
-        return result.whenComplete((answer, failure) -> endVisit.run()).thenApply(answer -> () -> {
-            try {
-                return query.opensSecrets() ? answer.get().header("Cache-Control", "no-store") : answer.get();
-            } finally {
-                endVisit.run();
+            Answer answer = evaluation.clientHas(merge.digest())
+                    ? Answer.of(304)
+                    : response.apply(layersFor(caller, query, merge).at(read.revision()));
+            if (query.opensSecrets()) {
+                answer.header("Cache-Control", "no-store");
             }
-        });
+            return evaluation.withHeaders(answer, merge.digest());
+        } catch (UnrepresentableConfig cause) {
+            throw DigestEvaluation.refusal(read, cause);
+        }
     }
 
     InstanceRegistry instances() {
@@ -99,12 +113,7 @@ public final class ApplicationReads {
         return merges;
     }
 
-    private Content content(
-            Caller caller,
-            OpenRead read,
-            LongConsumer reserveHeap,
-            Query query,
-            Function<ApplicationLayers, Answer> response) {
+    private MergeCache.Result authorizedMerge(Caller caller, OpenRead read, LongConsumer reserveHeap, Query query) {
         List<Bytes> prefixes = LayerNames.prefixes(query.applications(), query.profiles()).stream()
                 .map(Bytes::utf8)
                 .toList();
@@ -120,16 +129,15 @@ public final class ApplicationReads {
         merge.needs().forEach(caller::require);
         List<ConfigLayer> withSecrets = query.opensSecrets() ? merge.withSecrets() : List.of();
         withSecrets.forEach(layer -> caller.require(HistoryRedactor.toOpen(layer.prefix())));
-        return new Content(merge.digest(), () -> {
-            if (withSecrets.isEmpty()) {
-                return response.apply(merge.layers().at(read.revision()));
-            }
-            caller.trail().requireRecord();
-            List<ConfigLayer> opened =
-                    merge.layers().stack().layers().stream().map(this::open).toList();
-            return response.apply(
-                    new ApplicationLayers(new LayerStack(read.revision(), opened), MergedConfig.of(opened)));
-        });
+        return merge;
+    }
+
+    private ApplicationLayers layersFor(Caller caller, Query query, MergeCache.Result merge) {
+        if (!query.opensSecrets() || merge.withSecrets().isEmpty()) {
+            return merge.layers();
+        }
+        caller.trail().requireRecord();
+        return merge.layers().opened(this::open);
     }
 
     /** A merge that may contain withheld values depends on the caller, so it is not shared through the cache. */

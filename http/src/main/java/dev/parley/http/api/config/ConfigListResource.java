@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.api.config.DigestReads.Content;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -10,6 +9,7 @@ import dev.parley.http.api.route.Route;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.ProgramForm;
+import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
@@ -67,15 +67,27 @@ public final class ConfigListResource implements Resource {
         KeyRange range = isRelative ? KeyRange.prefix(folder) : prefix(params);
         var redactor = new HistoryRedactor(request.caller());
         var filter = ReadableFilter.of(request.caller(), params, range);
-        return filter.mark(reads.serve(request, params, List.of(range), (read, reserveHeap) -> {
-            OpenRead visible = redactor.redact(filter.apply(read));
-            if (isRelative) {
-                return relative(visible, reserveHeap, folder, form);
+        DigestReads.PendingRead pending = reads.prepare(request, params);
+        Function<OpenRead, Answer> evaluate = read -> {
+            try (DigestEvaluation evaluation = pending.evaluation(read)) {
+                OpenRead visible = redactor.redact(filter.apply(read));
+                Listing listing = isRelative
+                        ? relative(visible, evaluation::reserveHeap, folder, form)
+                        : absolute(visible, range, form);
+                String digest = DigestReads.digest(listing.layers());
+                Answer answer = evaluation.clientHas(digest)
+                        ? Answer.of(304)
+                        : Answer.of(200).stored(form.mediaType(), listing.body().get());
+                return evaluation.withHeaders(answer, digest);
+            } catch (UnrepresentableConfig cause) {
+                throw DigestEvaluation.refusal(read, cause);
             }
-            Map<String, Bytes> entries = entries(visible, range);
-            return content(List.of(new ConfigLayer("", entries)), form, () -> ConfigForms.absolute(form, entries));
-        }));
+        };
+        return filter.mark(pending.start(List.of(range), evaluate).join().get());
     }
+
+    /** @param body is rendered only for a client that does not have these layers yet */
+    private record Listing(List<ConfigLayer> layers, Supplier<byte[]> body) {}
 
     /** Paths are relative to a whole folder, so {@code shop} means {@code shop/} and does not match {@code shopping}. */
     private static Bytes folder(Bytes prefix) {
@@ -87,20 +99,20 @@ public final class ConfigListResource implements Resource {
         return Bytes.wrap(folder);
     }
 
-    private static Content relative(OpenRead read, LongConsumer reserveHeap, Bytes folder, ProgramForm form) {
+    private static Listing relative(OpenRead read, LongConsumer reserveHeap, Bytes folder, ProgramForm form) {
         if (form == ProgramForm.PROPERTIES || form == ProgramForm.ENV) {
             LayerReader.Merged merged = LayerReader.merge(read, List.of(folder), reserveHeap);
-            return content(
+            return new Listing(
                     merged.layers(),
-                    form,
                     () -> ConfigForms.relativeLines(form, merged.config().scalars()));
         }
         Map<String, Bytes> entries = LayerReader.entries(read, KeyRange.prefix(folder), folder.size());
-        return content(List.of(new ConfigLayer("", entries)), form, () -> ConfigForms.relative(form, entries));
+        return new Listing(List.of(new ConfigLayer("", entries)), () -> ConfigForms.relative(form, entries));
     }
 
-    private static Content content(List<ConfigLayer> layers, ProgramForm form, Supplier<byte[]> body) {
-        return new Content(layers, () -> Answer.of(200).stored(form.mediaType(), body.get()));
+    private static Listing absolute(OpenRead read, KeyRange range, ProgramForm form) {
+        Map<String, Bytes> entries = entries(read, range);
+        return new Listing(List.of(new ConfigLayer("", entries)), () -> ConfigForms.absolute(form, entries));
     }
 
     private static Map<String, Bytes> entries(OpenRead read, KeyRange range) {

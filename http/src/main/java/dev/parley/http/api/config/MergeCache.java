@@ -29,8 +29,8 @@ import java.util.function.LongConsumer;
  * Remembers recent merges, because a change makes every instance of an application read the same layers at the same moment. Thread-safe.
  *
  * <p>At one revision, clients can differ only in the paths that roll-outs have touched. Each read therefore looks up just those paths, which
- * also records the client as a reader of a roll-out, and shares the merge with all clients that see the same versions of them. Secrets stay
- * sealed in the cache, and permissions are checked for each read.
+ * also records the client as a reader of a roll-out, and shares the merge with all clients that see the same versions of them. Permissions
+ * are checked for each read.
  */
 final class MergeCache {
     /** Roughly what a cache entry takes besides its keys and values, and what each of those takes besides its bytes. */
@@ -127,7 +127,9 @@ final class MergeCache {
                 .map(layer -> Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer.prefix()))))
                 .toList();
         var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
-        return new Result(layers, etag(merged), needs, withSecrets, merged.heapBytes());
+        // Layers with secrets are kept twice: sealed and opened.
+        long heapBytes = merged.heapBytes() * (withSecrets.isEmpty() ? 1 : 2);
+        return new Result(layers, etag(merged), needs, withSecrets, heapBytes);
     }
 
     /** During a rolling upgrade, an old and a new node must not give the same tag to different bodies. */

@@ -146,7 +146,10 @@ public final class SpringResource implements Protocol {
         label.ifPresent(SpringResource::requireLabel);
         return serve(ApiRequest.of(ctx), applications, profiles, layers -> {
             LayerStack stack = layers.stack();
-            JsonWriter json = new JsonWriter(1 << 12).object();
+            boolean isDefaultOnly = profiles.equals(List.of(LayerNames.DEFAULT));
+            byte[] sources =
+                    layers.body(isDefaultOnly ? "spring-default" : "spring", () -> sources(stack, isDefaultOnly));
+            JsonWriter json = new JsonWriter(sources.length + 256).object();
             json.name("name")
                     .text(String.join(",", applications))
                     .name("profiles")
@@ -158,14 +161,14 @@ public final class SpringResource implements Protocol {
                     .text(Long.toString(stack.revision()))
                     .name("state")
                     .nothing();
-            writeSources(json, stack, profiles);
+            json.name("propertySources").json(sources);
             return Answer.json(200, json.end());
         });
     }
 
     /** The client merges the sources itself, and expects the strongest first. */
-    private static void writeSources(JsonWriter json, LayerStack stack, List<String> profiles) {
-        json.name("propertySources").array();
+    private static byte[] sources(LayerStack stack, boolean isDefaultOnly) {
+        JsonWriter json = new JsonWriter(1 << 12).array();
         for (ConfigLayer layer : stack.layers().reversed()) {
             json.object()
                     .name("name")
@@ -176,12 +179,12 @@ public final class SpringResource implements Protocol {
             for (Scalar scalar : scalars) {
                 json.member(scalar.name()).json(scalar.value().toString());
             }
-            if (needsCondition(layer, scalars, profiles)) {
+            if (isDefaultOnly && needsCondition(layer, scalars)) {
                 json.member(ON_PROFILE).text(LayerNames.DEFAULT);
             }
             json.end().end();
         }
-        json.endArray();
+        return json.endArray().toBytes();
     }
 
     /**
@@ -189,9 +192,8 @@ public final class SpringResource implements Protocol {
      * the default layer once other profiles turn out to be active. Boot refuses a conditional source that selects profiles, however, and a
      * client that lists {@code default} among other profiles wants the layer in any case.
      */
-    private static boolean needsCondition(ConfigLayer layer, List<Scalar> scalars, List<String> profiles) {
-        return profiles.equals(List.of(LayerNames.DEFAULT))
-                && LayerNames.profileOf(layer.prefix()).equals(LayerNames.DEFAULT)
+    private static boolean needsCondition(ConfigLayer layer, List<Scalar> scalars) {
+        return LayerNames.profileOf(layer.prefix()).equals(LayerNames.DEFAULT)
                 && scalars.stream()
                         .map(Scalar::name)
                         .noneMatch(name -> name.equals(ON_PROFILE) || name.startsWith("spring.profiles."));

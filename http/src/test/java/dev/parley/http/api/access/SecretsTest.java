@@ -395,4 +395,24 @@ class SecretsTest {
                             .size());
         }
     }
+
+    @Test
+    void aSecretThatWasOpenedForOneUserStaysSealedForTheNext() {
+        try (var enforced = new EnforcedServer()) {
+            String stored = store(enforced.server(), enforced.root());
+            String reader = enforced.user("reader", "read config *");
+
+            for (String request : List.of(OPEN_PROD, "GET /spring/orders/prod")) {
+                assertTrue(enforced.send(request, enforced.root()).body().contains(SECRET));
+                assertRefused(403, enforced.send(request, reader));
+                assertEquals(
+                        "{\"db.password\":" + stored + "}",
+                        enforced.send("GET /v1/config-apps/orders?profiles=prod", reader)
+                                .body());
+            }
+
+            enforced.done("DELETE " + PATH);
+            assertEquals("{}", enforced.send(OPEN_PROD, enforced.root()).body());
+        }
+    }
 }
