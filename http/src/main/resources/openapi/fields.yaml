@@ -15,6 +15,8 @@ common:
   create_revision: The revision that created the key
   delete: True if the change deletes the entry
   disk: Present while the node's disk is nearly full
+  effect: What the change of a dry run would mean for applications
+  obstacles: Why the caller could not make the change of a dry run now
   emergency: The reason for overriding protections and freezes
   emergency_by: The user who declared the emergency
   except: The users whose changes need no approvals
@@ -240,6 +242,9 @@ schemas:
   UnchangedSince:
     prefixes: The prefixes below which nothing may have changed, up to 1,000
     since: The revision after which nothing may have changed
+  ChangeObstacle:
+    type: permission-denied, frozen, needs-review or needs-rollout
+    path: The first path that the obstacle applies to
   ChangeEffect:
     affected: The profiles that would get other values, or that have a problem or a new warning
     unaffected: How many profiles include a changed layer and would keep their values
@@ -254,7 +259,6 @@ schemas:
     problems: Why the resulting configuration cannot be delivered in some form
     warnings: Up to 20 new clashes between names, about which the forms disagree
   ConfigChanged:
-    effect: What the change of a dry run would mean for applications
     path: The path, if the request changed one entry
     secrets: The changed paths whose new values contain secrets
     value: The new JSON value
@@ -432,7 +436,8 @@ schemas:
   PlainSecret:
     layer: The layer in which the secret may be opened, such as orders/prod/
     value: The secret in plain text; give either value or sealed
-    sealed: A sealed text of this layer, to be sealed again with the current key
+    sealed: A sealed text, to be sealed again with the current key
+    from: The layer that the sealed text belongs to, if that is another layer
   SecretEntry:
     path: The path of the entry
     staged: True if the value belongs to an unfinished roll-out

@@ -124,9 +124,11 @@ configuration:
   GET /spring/<application>/<profiles>/<label>:
     {id: getLabelledSpringEnvironment, does: Read an application's layers with the label main or master, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod/main, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: SpringEnvironment, 304: none}
   POST /v1/config-seals:
-    {id: sealSecret, does: Seal a secret for a layer without storing it, needs: "The request needs `write config` on the whole layer.", query: [timeout], body: PlainSecret, example: {layer: orders/prod/, value: hunter2}, 200: SealedSecret}
+    {id: sealSecret, does: Seal a secret for a layer without storing it, needs: "The request needs `write config` on the whole layer, and `read secret` on the layer in `from`.", query: [timeout], body: PlainSecret, example: {layer: orders/prod/, value: hunter2}, 200: SealedSecret}
   GET /v1/config-secrets:
-    {id: listSecrets, does: List the stored secrets and the keys that they need, ask: "/v1/config-secrets?prefix=orders/", query: [prefix, read], 200: SecretList}
+    {id: listSecrets, does: List the stored secrets and the keys that they need, ask: "/v1/config-secrets?prefix=orders/", query: [prefix, readable, read], answer headers: [Parley-Filtered], 200: SecretList}
+  GET /v1/config-secrets/<path>:
+    {id: openSecret, does: Read an entry with its secrets opened, needs: "The request also needs `read secret` on the entry's layer.", ask: /v1/config-secrets/db/pool, query: [read, revision], 200: json}
   GET /v1/config-proposals/<id>:
     {id: getConfigProposal, does: Show a proposal and its votes, ask: /v1/config-proposals/1, query: [read], 200: Proposal}
   POST /v1/config-releases:
@@ -138,7 +140,7 @@ configuration:
   GET /v1/config-diff:
     {id: compareConfig, does: Compare two revisions, ask: "/v1/config-diff?prefix=db/&from=0", query: [prefix, from, to, readable, read], answer headers: [Parley-Filtered], 200: ConfigDifferences}
   GET /v1/config-watch:
-    {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, client, read], headers: [Parley-Client], 200: ConfigChanges}
+    {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, readable, client, read], headers: [Parley-Client], answer headers: [Parley-Filtered], 200: ConfigChanges}
   PUT /v1/config-schemas/<prefix>:
     {id: putConfigSchema, does: Attach a JSON Schema, ask: /v1/config-schemas/db/port, query: [force, timeout, emergency], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
   GET /v1/config-schemas/<prefix>:
@@ -152,7 +154,7 @@ configuration:
   GET /v1/config-acks:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
-    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, unseal, emergency], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, effect, unseal, emergency], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
   GET /v1/config-instances/<application>:
     {id: listInstances, does: List the instances of an application, needs: "The request needs `read config` on the application's layer of each profile that it names, or else on all of its layers.", ask: "/v1/config-instances/orders?profiles=prod", query: [profiles, page, read], 200: InstancePage}
   GET /v1/config-trials:

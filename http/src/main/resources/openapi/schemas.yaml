@@ -176,11 +176,12 @@ schemas:
   ConfigChange: {path: text, (value): json, (delete): boolean}
   RolloutChange: {path: text, (value): json, (delete): boolean, (previous): json, (previous_omitted): boolean}
   UnchangedSince: {prefixes: [text], since: integer}
-  DryRun: {paths: [text]}
+  DryRun: {paths: [text], (effect): ChangeEffect, (obstacles): [ChangeObstacle]}
+  ChangeObstacle: {type: text, path: text}
   ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer}
   ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text]}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (effect): ChangeEffect, (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
+  ConfigChanged: {(path): text, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
@@ -205,7 +206,7 @@ schemas:
   ApplicationList: {revision: integer, applications: [Application], (filtered): boolean}
   SpringPropertySource: {name: text, source: ConfigValues}
   SpringEnvironment: {name: text, profiles: [text], label: text or null, version: text, state: text or null, propertySources: [SpringPropertySource]}
-  PlainSecret: {layer: text, (value): text, (sealed): text}
+  PlainSecret: {layer: text, (value): text, (sealed): text, (from): text}
   SealedSecret: {sealed: text}
   SecretEntry: {path: text, mod_revision: integer, staged: boolean, keys: [text], (problem): text}
   SecretList: {revision: integer, keys: [text], items: [SecretEntry]}

@@ -138,15 +138,15 @@ public final class SealingKeys {
     }
 
     /**
-     * Seals the secret of a sealed text with the first key.
+     * Seals the secret of a sealed text with the first key, for the same layer or another one.
      *
-     * @throws SealingFailure when the text cannot be opened in this layer
+     * @throws SealingFailure when the text cannot be opened in the source layer
      */
-    public String reseal(String layer, String sealed, RandomGenerator random) {
-        String secret = openText(layer, sealed);
+    public String reseal(String source, String layer, String sealed, RandomGenerator random) {
+        String secret = openText(source, sealed);
         // Earlier releases would seal a sealed text again.
         while (SealedText.isSealed(secret)) {
-            secret = openText(layer, secret);
+            secret = openText(source, secret);
         }
         return seal(layer, secret, random);
     }

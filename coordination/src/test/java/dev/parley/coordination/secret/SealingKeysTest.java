@@ -107,6 +107,6 @@ class SealingKeysTest {
         SealingKeys own = SealingKeys.parse(List.of(SealingKeys.newKey(nonces)));
         String twice = own.seal("a/b/", own.seal("a/b/", "word", nonces), nonces);
         assertThrows(SealingFailure.class, () -> own.open("a/b/c", json(twice)));
-        assertEquals(json("word"), own.open("a/b/c", json(own.reseal("a/b/", twice, nonces))));
+        assertEquals(json("word"), own.open("a/b/c", json(own.reseal("a/b/", "a/b/", twice, nonces))));
     }
 }

@@ -92,7 +92,7 @@ public final class ProtectionCheck {
                 .findFirst();
     }
 
-    private Optional<Outcome> approvalRefusal(String author, int approvals) {
+    public Optional<Outcome> approvalRefusal(String author, int approvals) {
         return matches(paths)
                 .filter(match -> approvals < match.policy().approvals() && !isExempt(author, match.policy()))
                 .findFirst()

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.message.Params;
 import dev.parley.coordination.config.ConfigChecker.Fault;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
@@ -118,6 +119,13 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
         }
     }
 
+    static boolean isDryRun(Params params) {
+        if (params.flag(EFFECT) && !params.flag(DRY_RUN)) {
+            throw Problem.parameter(EFFECT, "The parameter effect requires dry_run=true.");
+        }
+        return params.flag(DRY_RUN);
+    }
+
     /** Checks a change against the newest state and this node's validators, without proposing it. */
     Answer dryRun(ApiRequest request, ConfigProposer.Request change) {
         requireRights(request.caller(), Verb.READ, change);
@@ -137,6 +145,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
             paths(json, change.changes());
             if (request.someParams(List.of(EFFECT)).flag(EFFECT)) {
                 new ChangeEffect(layers, json).write(change.changes());
+ ChangeObstacles.write(json, request.caller(), read, change);
             }
             return Answer.json(200, json.end()).revision(read.revision());
         }

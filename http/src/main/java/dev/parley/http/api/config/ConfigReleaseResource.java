@@ -72,11 +72,8 @@ public final class ConfigReleaseResource implements Resource {
             body.only(List.of("changes", "comment", "unchanged"));
             return ReleaseBody.read(request, body);
         });
-        if (params.flag(ConfigChanges.DRY_RUN)) {
+        if (ConfigChanges.isDryRun(params)) {
             return agreements.dryRun(request, release.proposal(request, params, Optional.empty()));
-        }
-        if (params.flag(ConfigChanges.EFFECT)) {
-            throw Problem.parameter(ConfigChanges.EFFECT, "effect needs dry_run=true.");
         }
         return agree(request, params, companions, content, release, release.changes());
     }

@@ -92,7 +92,7 @@ public final class ConfigRolloutResource implements Resource {
     private Answer begin(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(
-                List.of("quorum", "timeout", ConfigChanges.DRY_RUN, UnsealGuard.PARAMETER, EmergencyParameter.NAME));
+                List.of("quorum", "timeout", ConfigChanges.DRY_RUN, ConfigChanges.EFFECT, UnsealGuard.PARAMETER, EmergencyParameter.NAME));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
@@ -103,7 +103,7 @@ public final class ConfigRolloutResource implements Resource {
         begin.plan()
                 .healthQuery()
                 .ifPresent(query -> requirePassing(healthQueries, request, companions, change, query));
-        if (params.flag(ConfigChanges.DRY_RUN)) {
+        if (ConfigChanges.isDryRun(params)) {
             return agreements.dryRun(request, change);
         }
         Agreed agreed = agreements.agree(request, companions, content, change);
@@ -160,7 +160,7 @@ public final class ConfigRolloutResource implements Resource {
         Params params = request.params(
                 advances ? List.of("comment", "timeout", EmergencyParameter.NAME) : List.of("comment", "timeout"));
         SteerRollout steer =
-                new SteerRollout(Numbers.parse(id).orElse(Numbers.MAX), wish, ConfigResource.comment(params));
+                new SteerRollout(parseId(id), wish, ConfigResource.comment(params));
         WriteHeaders companions = WriteHeaders.of(request);
         Result result = request.replica()
                 .submit(
@@ -212,11 +212,15 @@ public final class ConfigRolloutResource implements Resource {
     }
 
     private static Rollout find(OpenRead read, String id, Predicate<Rollout> isSeen) {
-        long number = Numbers.parse(id).orElse(Numbers.MAX);
+        long number = parseId(id);
         return Rollouts.find(read.view(), number)
                 .filter(isSeen)
                 .orElseThrow(() -> read.mark(
                         Outcomes.problem(new Outcome.RolloutUnknown(number), read.revision(), Outcomes.Asked.NOTHING)));
+    }
+
+    private static long parseId(String id) {
+        return Numbers.parse(id).orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROLLOUT, "The id of a roll-out must be a number."));
     }
 
     private Answer get(Context ctx) {

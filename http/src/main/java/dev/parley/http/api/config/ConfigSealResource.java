@@ -11,6 +11,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
@@ -32,12 +33,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** {@code /v1/config-seals}: seals a secret for one layer, or reseals one with the current key. The request stores nothing. */
+/** {@code /v1/config-seals}: seals a secret for one layer, or reseals one with the current key or for another layer. Nothing is stored. */
 public final class ConfigSealResource implements Resource {
     /** JSON can spell each byte of the secret with six characters. */
     private static final int BODY_BYTES_MAX = 6 * SealedText.SECRET_BYTES_MAX + (4 << 10);
 
-    private record Secret(String layer, String value, boolean isSealed) {}
+    /** @param source the layer to which a sealed value is bound */
+    private record Secret(String source, String layer, String value, boolean isSealed) {}
 
     private final SealingKeys keys;
     private final RandomGenerator nonces;
@@ -50,7 +52,7 @@ public final class ConfigSealResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.local("/v1/config-seals", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
+        return List.of(Route.local("/v1/config-seals", RouteRights.some(AccessKind.CONFIG), AuditClass.SECRETS)
                 .post(this::seal));
     }
 
@@ -64,9 +66,14 @@ public final class ConfigSealResource implements Resource {
                 throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
             }
         }
+        if (!secret.source().equals(secret.layer())) {
+            // The copy discloses the secret to every reader of the other layer.
+            request.caller().require(HistoryRedactor.toOpen(secret.source()));
+            request.caller().trail().requireRecord();
+        }
         try {
             String sealed = secret.isSealed()
-                    ? keys.reseal(secret.layer(), secret.value(), nonces)
+                    ? keys.reseal(secret.source(), secret.layer(), secret.value(), nonces)
                     : keys.seal(secret.layer(), secret.value(), nonces);
             return Answer.json(
                     200,
@@ -96,14 +103,12 @@ public final class ConfigSealResource implements Resource {
     }
 
     private static Secret secret(JsonObject body) {
-        String layer = body.only(List.of("layer", "value", "sealed")).requiredText("layer");
-        if (!LayerNames.isLayer(layer)) {
-            throw Problem.field(body.pointer("layer"), "layer must be <application>/<profile>/, such as orders/prod/.");
-        }
+        String layer = layer(body.only(List.of("layer", "value", "sealed", "from")), "layer");
         if (body.has("sealed")) {
-            return new Secret(layer, body.only(List.of("layer", "sealed")).requiredText("sealed"), true);
+            body.only(List.of("layer", "sealed", "from"));
+            return new Secret(body.has("from") ? layer(body, "from") : layer, layer, body.requiredText("sealed"), true);
         }
-        String value = body.requiredText("value");
+        String value = body.only(List.of("layer", "value")).requiredText("value");
         if (SealedText.isSealed(value)) {
             throw Problem.field(
                     body.pointer("value"),
@@ -115,6 +120,16 @@ public final class ConfigSealResource implements Resource {
                     body.pointer("value"),
                     "A secret must have at most " + SealedText.SECRET_BYTES_MAX + " bytes.");
         }
-        return new Secret(layer, value, false);
+        return new Secret(layer, layer, value, false);
+    }
+
+    private static String layer(JsonObject body, String field) {
+        String layer = body.requiredText(field);
+        if (!LayerNames.isLayer(layer)) {
+            throw Problem.field(
+                    body.pointer(field),
+                    "The field " + field + " must have the form <application>/<profile>/, such as orders/prod/.");
+        }
+        return layer;
     }
 }

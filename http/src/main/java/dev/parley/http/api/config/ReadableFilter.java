@@ -21,11 +21,11 @@ import java.util.List;
  *
  * @param isPartial whether the caller asked for the filter and may not read the whole range
  */
-record ReadableFilter(Caller caller, boolean isPartial) {
-    static final String PARAMETER = "readable";
+public record ReadableFilter(Caller caller, boolean isPartial) {
+    public static final String PARAMETER = "readable";
 
     /** A route with these rights must pass everything that it returns through the filter. */
-    static final RouteRights RIGHTS = RouteRights.of((request, subject) -> {
+    public static final RouteRights RIGHTS = RouteRights.of((request, subject) -> {
         KeyRange range = RouteRights.selectedRange(request);
         return List.of(
                 request.someParams(List.of(PARAMETER)).flag(PARAMETER)
@@ -33,7 +33,7 @@ record ReadableFilter(Caller caller, boolean isPartial) {
                         : toRead(range));
     });
 
-    static ReadableFilter of(Caller caller, Params params, KeyRange range) {
+    public static ReadableFilter of(Caller caller, Params params, KeyRange range) {
         if (params.flag(PARAMETER)) {
             if (!caller.may(toRead(range))) {
                 return new ReadableFilter(caller, true);
@@ -48,7 +48,7 @@ record ReadableFilter(Caller caller, boolean isPartial) {
         return Need.of(Verb.READ, AccessKind.CONFIG, range);
     }
 
-    boolean includes(Key path) {
+    public boolean includes(Key path) {
         return !isPartial || caller.may(toRead(KeyRange.single(path)));
     }
 
@@ -58,7 +58,7 @@ record ReadableFilter(Caller caller, boolean isPartial) {
     }
 
     /** The mark is a header because the body of {@code /v1/config} consists of the user's own names. */
-    Answer mark(Answer answer) {
+    public Answer mark(Answer answer) {
         return isPartial ? answer.header("Parley-Filtered", "true") : answer;
     }
 

@@ -1,5 +1,8 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.http.api.config.ReadableFilter;
+import dev.parley.store.data.Key;
+import java.util.List;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;
@@ -20,6 +23,7 @@ final class KeyFeed implements WatchFeed {
     private final WatchEvents events;
     private final boolean alike;
     private final Optional<HistoryRedactor> redactor;
+    private Optional<ReadableFilter> filter = Optional.empty();
     private Optional<Step.Changed> found = Optional.empty();
 
     KeyFeed(WatchCursor cursor, WatchEvents events) {
@@ -32,6 +36,12 @@ final class KeyFeed implements WatchFeed {
         this.events = events;
         this.alike = alike && redactor.isEmpty();
         this.redactor = redactor;
+    }
+
+    /** Leaves out the changes that the caller may not read. */
+    KeyFeed filteredBy(ReadableFilter readable) {
+        filter = Optional.of(readable).filter(ReadableFilter::isPartial);
+        return this;
     }
 
     @Override
@@ -57,13 +67,17 @@ final class KeyFeed implements WatchFeed {
     @Override
     public Step step(StateView view) {
         Step step = cursor.step(view, view.position().revision());
+        if (filter.isPresent() && step instanceof Step.Changed(long revision, List<Key> keys)) {
+            List<Key> readable = keys.stream().filter(filter.get()::includes).toList();
+            step = readable.isEmpty() ? new Step.Passed() : new Step.Changed(revision, readable);
+        }
         found = step instanceof Step.Changed changed ? Optional.of(changed) : Optional.empty();
         return step;
     }
 
     @Override
     public Optional<String> form() {
-        if (!alike) {
+        if (!alike || filter.isPresent()) {
             return Optional.empty();
         }
         KeyRange range = range();

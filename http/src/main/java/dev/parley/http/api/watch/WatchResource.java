@@ -1,5 +1,6 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.http.api.config.ReadableFilter;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.WatchedRange;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 public final class WatchResource implements Resource {
     private static final List<String> PARAMETERS = parameters(WatchedRange.PARAMETERS);
     private static final List<String> CONFIG_PARAMETERS = Stream.concat(
-                    parameters(WatchedRange.CONFIG_PARAMETERS).stream(), Stream.of(ConfigClients.PARAMETER))
+                    parameters(WatchedRange.CONFIG_PARAMETERS).stream(), Stream.of(ConfigClients.PARAMETER, ReadableFilter.PARAMETER))
             .toList();
 
     private final WatchService desk;
@@ -64,7 +65,7 @@ public final class WatchResource implements Resource {
                         .direct("GET", (request, rest) -> get(request, Keyspace.KV)),
                 Route.replicated("/v1/watch/ws", RouteRights.ANY_USER, AuditClass.CONTROL)
                         .direct("GET", this::socket),
-                Route.replicated("/v1/config-watch", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+                Route.replicated("/v1/config-watch", ReadableFilter.RIGHTS, AuditClass.CONTROL)
                         .withEvents()
                         .direct("GET", (request, rest) -> get(request, Keyspace.CONFIG)));
     }
@@ -102,21 +103,26 @@ public final class WatchResource implements Resource {
         if (initial && (wait.isPresent() || params.has("from"))) {
             throw Problem.parameter("initial", "initial is for a stream that begins now, without from.");
         }
+        if (config && params.flag(ReadableFilter.PARAMETER) && (initial || ConfigClients.client(request, params).isPresent())) {
+            // Both are meant for programs, which must not run with a part of their configuration.
+            throw Problem.parameter(ReadableFilter.PARAMETER, "The parameter readable cannot be combined with initial or with a client's name.");
+        }
         WatchService seen = desk.on(config ? clients.seenBy(request, params, request.replica()) : request.replica());
         try (OpenRead read = ReadLevel.of(params).beginning(from.isPresent()).open(seen.replica())) {
             // A watch that only sees values as they become current reveals no history, so it can share its messages.
             boolean needsRedaction = config
                     && (from.isPresent() || events.withPrevious())
                     && !request.caller().may(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
-            WatchFeed feed = new KeyFeed(
+            var readable = ReadableFilter.of(request.caller(), params, range.range());
+ WatchFeed feed = new KeyFeed(
                     new WatchCursor(watch, start(read, from)),
                     events,
                     seen.replica() == request.replica(),
-                    needsRedaction ? Optional.of(new HistoryRedactor(request.caller())) : Optional.empty());
+                    needsRedaction ? Optional.of(new HistoryRedactor(request.caller())) : Optional.empty()).filteredBy(readable);
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();
-            return seen.answer(request, read, range, feed, wait, snapshot);
+            return readable.mark(seen.answer(request, read, range, feed, wait, snapshot));
         }
     }
 

@@ -121,6 +121,52 @@ class SecretsTest {
     }
 
     @Test
+    void openingOneSecretOrSealingItForAnotherLayerNeedsReadSecretOnItsLayer() {
+        try (var enforced = new EnforcedServer()) {
+            String copy = "POST /v1/config-seals {\"from\":\"orders/prod/\",\"layer\":\"orders/dev/\",\"sealed\":"
+                    + store(enforced.server(), enforced.root()) + "}";
+            String dev = enforced.user("dev", "read config *", "write config *", "read secret orders/dev/*");
+            String lead = enforced.user("lead", "write config orders/dev/*", "read secret orders/prod/*");
+
+            assertRefused(403, enforced.send("GET /v1/config-secrets/orders/prod/db/password", dev));
+            assertRefused(403, enforced.send(copy, dev));
+            assertRefused(400, enforced.send(copy.replace("orders/prod/", "orders/dev/"), dev));
+
+            enforced.done("PUT /v1/config/orders/dev/copy "
+                    + enforced.send(copy, lead).json().required("sealed"));
+            HttpReply opened = enforced.send("GET /v1/config-secrets/orders/dev/copy", dev);
+            assertEquals(SECRET, opened.json().asText());
+            assertEquals(Optional.of("no-store"), opened.header("Cache-Control"));
+        }
+    }
+
+    @Test
+    void aListOrAWatchCanOmitThePathsThatTheUserMayNotRead() {
+        try (var enforced = new EnforcedServer()) {
+            store(enforced.server(), enforced.root());
+            enforced.done(
+                    "POST /v1/config-releases {\"changes\":[{\"path\":\"orders/dev/a\",\"value\":1},{\"path\":\"orders/prod/a\",\"value\":2}]}");
+            String dev = enforced.user("dev", "read config orders/dev/*");
+            String watch = "GET /v1/config-watch?prefix=&from=1&wait=30s";
+
+            assertRefused(403, enforced.send(watch, dev));
+            assertRefused(400, enforced.send(watch + "&readable=true&client=a", dev));
+            assertEquals(
+                    List.of("orders/dev/a"),
+                    enforced.server()
+                            .get(watch.substring("GET ".length()) + "&readable=true", dev, "Accept: application/json")
+                            .json()
+                            .findValuesAsText("path"));
+            assertEquals(
+                    "[]",
+                    enforced.send("GET /v1/config-secrets?readable=true", dev)
+                            .json()
+                            .path("items")
+                            .toString());
+        }
+    }
+
+    @Test
     void schemasCheckTheOpenedValueWithoutQuotingIt() {
         try (TestServer server = EnforcedServer.leading(TestServer.start())) {
             server.put("/v1/config-schemas/orders/prod/db/password", "{\"pattern\":\"^planted\"}");
@@ -209,11 +255,18 @@ class SecretsTest {
         try (AuditWriter audit =
                         AuditWriter.open(directory, "n1", Optional.empty(), WhenFull.DROP, () -> "file", () -> 0);
                 TestServer server = EnforcedServer.leading(TestServer.start(audit))) {
-            store(server);
+            String stored = store(server);
             server.get("/v1/config-apps/orders?profiles=prod");
             assertTrue(server.get("/spring/orders/prod").body().contains(SECRET));
             Path log = directory.resolve("audit.log");
             await().until(() -> Files.exists(log) && Files.readString(log).contains("read secret orders/prod/*"));
+            assertFalse(Files.readString(log).contains("/v1/config-seals"));
+            server.post(
+                    "/v1/config-seals",
+                    "{\"from\":\"orders/prod/\",\"layer\":\"shop/prod/\",\"sealed\":" + stored + "}");
+            await().until(() -> Files.readString(log).contains("write config shop/prod/*"));
+            server.get("/v1/config-secrets/orders/prod/db/password");
+            await().until(() -> Files.readString(log).contains("/v1/config-secrets/"));
             assertFalse(Files.readString(log).contains("/v1/config-apps"));
             assertFalse(Files.readString(log).contains(SECRET));
         }

@@ -1,4 +1,4 @@
-package dev.parley.http.api.secret;
+package dev.parley.http.api.config;
 
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.secret.StoredSecret;
@@ -32,21 +32,22 @@ public final class SecretListResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.replicated("/v1/config-secrets", RouteRights.range(AccessKind.CONFIG), AuditClass.CONTROL)
+        return List.of(Route.replicated("/v1/config-secrets", ReadableFilter.RIGHTS, AuditClass.CONTROL)
                 .get(this::list));
     }
 
     private Answer list(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(List.of("prefix", "consistency", "min_revision", "timeout"));
+        Params params = request.params(List.of("prefix", ReadableFilter.PARAMETER, "consistency", "min_revision", "timeout"));
         KeyRange range = KeyRange.prefix(params.bound("prefix").orElse(Bytes.EMPTY));
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            var filter = ReadableFilter.of(request.caller(), params, range);
             JsonWriter json = new JsonWriter(1 << 10).object();
             json.name("revision").number(read.revision()).name("keys").array();
             keys.ids().forEach(json::text);
             json.endArray().name("items").array();
-            StoredSecret.forEach(read.view(), range, secret -> write(json, secret));
-            return read.mark(Answer.json(200, json.endArray().end()));
+            StoredSecret.forEach(read.view(), range, secret -> { if (filter.includes(secret.path())) { write(json, secret); } });
+            return filter.mark(read.mark(Answer.json(200, json.endArray().end())));
         }
     }
 
@@ -55,7 +56,7 @@ public final class SecretListResource implements Resource {
             throw Problem.of(
                     ProblemType.ANSWER_TOO_LARGE,
                     "prefix",
-                    "The list has more than " + RESPONSE_BYTES_MAX + " bytes; ask for a longer prefix.");
+                    "The list has more than " + RESPONSE_BYTES_MAX + " bytes. Request a longer prefix.");
         }
         json.object().name("path").text(secret.path().toString());
         json.name("mod_revision").number(secret.revision());
