@@ -66,7 +66,7 @@ public record Permission(Verb verb, AccessKind kind, KeyRange range, Optional<St
 
     private static <T> T constant(T[] all, int code) {
         if (code >= all.length) {
-            throw new Malformed("no permission has code " + code);
+            throw new Malformed("unknown permission code " + code);
         }
         return all[code];
     }

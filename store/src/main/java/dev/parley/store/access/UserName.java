@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public final class UserName {
     /** Worded to follow "must be". */
     public static final String RULE =
-            "1 to 128 letters, digits and the signs . - _ @ +, starting with a letter or digit";
+            "1 to 128 letters, digits or the characters . - _ @ +, starting with a letter or digit";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@+-]{0,127}");
 
@@ -19,7 +19,7 @@ public final class UserName {
     /** @throws IllegalArgumentException if the name is not valid */
     public static void check(String name) {
         if (!isValid(name)) {
-            throw new IllegalArgumentException("a user's name must be " + RULE);
+            throw new IllegalArgumentException("a user name must be " + RULE);
         }
     }
 }

@@ -73,7 +73,7 @@ public final class Archive {
         try (FileChannel channel = FileChannel.open(directory)) {
             channel.force(true);
         } catch (IOException failure) {
-            throw new StoreFailure("cannot make " + directory + " durable", failure);
+            throw new StoreFailure("cannot sync " + directory + " to disk", failure);
         }
     }
 
@@ -83,7 +83,7 @@ public final class Archive {
         } catch (UnsealingStream.Damage damage) {
             return damage.verdict();
         } catch (IOException failure) {
-            throw new StoreFailure("cannot read " + archive + ", or write what is in it", failure);
+            throw new StoreFailure("cannot read or extract " + archive, failure);
         }
     }
 }

@@ -103,7 +103,7 @@ public final class ArchiveKey {
             mac.init(new SecretKeySpec(secret, MAC));
             return mac.doFinal(content);
         } catch (NoSuchAlgorithmException | InvalidKeyException impossible) {
-            throw new IllegalStateException("this Java has no " + MAC, impossible);
+            throw new IllegalStateException("this Java runtime does not support " + MAC, impossible);
         }
     }
 

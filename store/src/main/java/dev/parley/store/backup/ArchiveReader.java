@@ -55,17 +55,17 @@ final class ArchiveReader {
 
     private Contents contents() throws IOException {
         if (!line().equals(ArchiveFormat.FIRST_LINE)) {
-            throw new Damage("it is no backup, or of a version that this program cannot read");
+            throw new Damage("the file is not a backup, or has a format that this version of Parley cannot read");
         }
-        where = "the line of the cluster";
+        where = "the cluster header";
         String cluster = match(ArchiveFormat.CLUSTER, line()).group(1);
-        where = "the line of the time";
+        where = "the timestamp header";
         long takenAtMillis = Long.parseLong(match(ArchiveFormat.TAKEN, line()).group(1));
-        where = "the line of " + ArchiveFormat.MANIFEST;
+        where = "the header of " + ArchiveFormat.MANIFEST;
         String end = line();
         while (!end.startsWith("end ")) {
             file(match(ArchiveFormat.FILE, end));
-            where = "the line behind " + files.getLast().name();
+            where = "the header after " + files.getLast().name();
             end = lineOrEnd();
         }
         return new Contents(cluster, takenAtMillis, described(), bytes);
@@ -90,10 +90,10 @@ final class ArchiveReader {
         where = "the last line";
         String expected = Sha256.hex(all);
         if (!match(ArchiveFormat.END, text).group(1).equals(expected)) {
-            throw new Damage("the archive does not have the hash that it names");
+            throw new Damage("the archive does not match its checksum");
         }
         if (in.read() >= 0) {
-            throw new Damage("something follows the end");
+            throw new Damage("unexpected data follows the end of the archive");
         }
         return text;
     }
@@ -103,7 +103,7 @@ final class ArchiveReader {
         for (int length = 0; length < line.length; ) {
             int next = in.read();
             if (next < 0) {
-                throw new Damage("the archive ends before its end");
+                throw new Damage("the archive is truncated");
             }
             bytes++;
             line[length++] = (byte) next;
@@ -111,7 +111,7 @@ final class ArchiveReader {
                 return java.util.Arrays.copyOf(line, length);
             }
         }
-        throw new Damage("it is too long");
+        throw new Damage("the line is too long");
     }
 
     private static String text(byte[] line) {
@@ -121,7 +121,7 @@ final class ArchiveReader {
     private static Matcher match(Pattern form, String line) {
         Matcher matcher = form.matcher(line);
         if (!matcher.matches()) {
-            throw new Damage("it does not have the form of such a line");
+            throw new Damage("the line is malformed");
         }
         return matcher;
     }
@@ -132,13 +132,13 @@ final class ArchiveReader {
         var file = new Checkpoint.File(line.group(1), Long.parseLong(line.group(2)), line.group(3));
         boolean isManifest = file.name().equals(ArchiveFormat.MANIFEST);
         if (isManifest != files.isEmpty()) {
-            throw new Damage(ArchiveFormat.MANIFEST + " must be the first file, and only the first");
+            throw new Damage(ArchiveFormat.MANIFEST + " must be the first file and must appear only once");
         }
         if (files.stream().anyMatch(earlier -> earlier.name().equals(file.name()))) {
-            throw new Damage(file.name() + " is there twice");
+            throw new Damage(file.name() + " appears twice");
         }
         if (isManifest && file.sizeBytes() > ArchiveFormat.MANIFEST_BYTES_MAX) {
-            throw new Damage("no " + ArchiveFormat.MANIFEST + " is so large");
+            throw new Damage(ArchiveFormat.MANIFEST + " is too large");
         }
         where = file.name();
         files.add(file);
@@ -157,7 +157,7 @@ final class ArchiveReader {
         try {
             Checkpoint.Description description = Checkpoint.describe(manifest);
             if (!description.files().equals(files.subList(1, files.size()))) {
-                throw new Damage("it does not name the files that follow it");
+                throw new Damage("the manifest does not match the files in the archive");
             }
             return description;
         } catch (StoreFailure damaged) {
@@ -187,7 +187,7 @@ final class ArchiveReader {
             }
             int read = in.read(into, offset, (int) Math.min(length, left));
             if (read < 0) {
-                throw new Damage("the archive ends in the middle of it");
+                throw new Damage("the archive is truncated in the middle of this file");
             }
             own.update(into, offset, read);
             all.update(into, offset, read);
@@ -199,7 +199,7 @@ final class ArchiveReader {
         void end(String sha256) throws IOException {
             transferTo(java.io.OutputStream.nullOutputStream());
             if (!Sha256.hex(own).equals(sha256)) {
-                throw new Damage("it does not have the hash that is named in front of it");
+                throw new Damage("the file does not match the checksum in its header");
             }
         }
     }

@@ -63,7 +63,7 @@ public final class ArchiveWriter {
             offset += read;
         }
         if (offset != file.sizeBytes() || !Sha256.hex(digest).equals(file.sha256())) {
-            throw new StoreFailure(file.name() + " is damaged: it does not have the hash that the manifest names");
+            throw new StoreFailure(file.name() + " is damaged: it does not match the checksum in the manifest");
         }
     }
 }

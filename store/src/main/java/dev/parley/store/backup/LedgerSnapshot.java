@@ -123,10 +123,10 @@ public final class LedgerSnapshot {
                 visitor.accept(entry);
             }
             if (reader.left > 0) {
-                throw new Malformed(reader.left + " bytes too many");
+                throw new Malformed(reader.left + " unexpected trailing bytes");
             }
             if (!frontier.root(hasher).equals(reader.root)) {
-                throw new Malformed("its root is not that of its entries");
+                throw new Malformed("the root hash does not match the entries");
             }
             return Math.max(reader.count, 0);
         }
@@ -136,7 +136,7 @@ public final class LedgerSnapshot {
         try (InputStream in = archive.open()) {
             long left = archive.size() - Hash.BYTES - MAGIC.length;
             if (left < 0 || !Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-                throw new Malformed("it is no snapshot of a ledger");
+                throw new Malformed("the data is not a ledger snapshot");
             }
             MessageDigest digest = Sha256.begin();
             digest.update(MAGIC);
@@ -145,7 +145,7 @@ public final class LedgerSnapshot {
                 digest.update(buffer, 0, in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length)));
             }
             if (!Arrays.equals(digest.digest(), in.readNBytes(Hash.BYTES))) {
-                throw new Malformed("its hash does not fit");
+                throw new Malformed("the checksum does not match");
             }
         }
     }
@@ -175,14 +175,14 @@ public final class LedgerSnapshot {
         public LedgerEntry next() throws IOException {
             int length = ByteBuffer.wrap(read(Integer.BYTES).unsafeArray()).getInt();
             if (length < 0 || length > Limits.LEDGER_ENTRY_BYTES_MAX) {
-                throw new Malformed("an entry claims to have " + length + " bytes");
+                throw new Malformed("an entry has an invalid length of " + length + " bytes");
             }
             return LedgerEntry.of(read(length));
         }
 
         private Bytes read(int length) throws IOException {
             if (length > left) {
-                throw new Malformed("cut short");
+                throw new Malformed("the data is truncated");
             }
             left -= length;
             return Bytes.wrap(in.readNBytes(length));

@@ -45,7 +45,7 @@ public final class OfflineTables {
      */
     public static void extract(ArchiveFile archive, Path tables) {
         if (Archive.extract(archive, tables) instanceof Archive.Verdict.Damaged damaged) {
-            throw new StoreFailure(archive + " is damaged, " + damaged);
+            throw new StoreFailure(archive + " failed verification: " + damaged);
         }
     }
 

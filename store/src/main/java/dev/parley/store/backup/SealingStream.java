@@ -55,7 +55,7 @@ public final class SealingStream extends OutputStream {
         try {
             out.write(key.apply(Cipher.ENCRYPT_MODE, line, pieces, isLast, piece, filled));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this Java cannot encrypt with AES-256-GCM", impossible);
+            throw new IllegalStateException("this Java runtime cannot encrypt with AES-256-GCM", impossible);
         }
         pieces++;
         filled = 0;

@@ -40,13 +40,15 @@ final class UnsealingStream extends InputStream {
         this.line = in.readNBytes(SealedFormat.lineBytes());
         Matcher parts = SealedFormat.LINE.matcher(new String(line, StandardCharsets.ISO_8859_1));
         if (!parts.matches() || !parts.group(3).equals(SealedFormat.sum(parts.group(1)))) {
-            throw new Damage("the first line", "it was changed, or is of a version that this program cannot read");
+            throw new Damage(
+                    "the first line",
+                    "the header was modified, or has a format that this version of Parley cannot read");
         }
         if (!parts.group(2).equals(key.fingerprint())) {
             throw new Damage(
                     "the key",
-                    "it is not the one of this backup: the key file has " + key.fingerprint()
-                            + ", and the backup needs " + parts.group(2));
+                    "the key file contains the key " + key.fingerprint()
+                            + ", but the backup was encrypted with the key " + parts.group(2));
         }
         this.next = in.readNBytes(SEALED_BYTES);
     }
@@ -83,7 +85,7 @@ final class UnsealingStream extends InputStream {
         try {
             piece = key.apply(Cipher.DECRYPT_MODE, line, pieces, isLast, sealed, sealed.length);
         } catch (GeneralSecurityException changed) {
-            throw new Damage(where, isLast ? "they were changed, or the rest is missing" : "they were changed");
+            throw new Damage(where, isLast ? "the data was modified or truncated" : "the data was modified");
         }
         at = 0;
         pieces++;

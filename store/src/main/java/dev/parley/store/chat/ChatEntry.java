@@ -27,7 +27,7 @@ public sealed interface ChatEntry {
                 switch (in.u8()) {
                     case 1 -> new Posted(ChatMessage.read(in));
                     case 2 -> new Clock(in.i64());
-                    default -> throw new Malformed("no entry begins so");
+                    default -> throw new Malformed("unknown type of chat journal entry");
                 };
         in.expectEnd();
         return entry;

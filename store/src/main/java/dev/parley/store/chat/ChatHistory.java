@@ -87,7 +87,8 @@ public final class ChatHistory implements AutoCloseable {
         this.journal = ChatJournal.open(directory, tables.position().applied().value(), this::restore);
         if (journal.damages() > 0) {
             LOG.warn(
-                    "event=chat_journal_damaged places={} effect=\"what was there is asked of the other nodes\"",
+                    "event=chat_journal_damaged places={} effect=\"the lost messages will be fetched"
+                            + " from the other nodes\"",
                     journal.damages());
         }
         setAside.forEach(this::salvage);
@@ -118,7 +119,7 @@ public final class ChatHistory implements AutoCloseable {
         });
         LOG.atWarn()
                 .addKeyValue("skipped", skipped)
-                .log("kept the intact pages of the chat tables; the other nodes are asked for the rest");
+                .log("kept the intact pages of the chat tables; the rest will be fetched from the other nodes");
     }
 
     private RoomState changedRoom(String name) {
@@ -164,7 +165,7 @@ public final class ChatHistory implements AutoCloseable {
         Path place = directory.resolve("tables");
         try {
             if (Files.deleteIfExists(directory.resolve(DAMAGED)) && Files.exists(place)) {
-                onSetAside.accept(setAside(place, "damage was found while they were read"));
+                onSetAside.accept(setAside(place, "damage was found while reading the chat tables"));
             }
             try {
                 return opened(place, config, freshId);
@@ -196,14 +197,14 @@ public final class ChatHistory implements AutoCloseable {
         }
         LOG.atError()
                 .addKeyValue("detail", what)
-                .log("the chat tables are damaged; they are set aside at the next start");
+                .log("the chat tables are damaged and will be set aside at the next start");
         try {
             Files.writeString(directory.resolve(DAMAGED), what + "\n");
         } catch (IOException failure) {
             LOG.atError()
                     .addKeyValue("detail", what)
                     .setCause(failure)
-                    .log("the damage of the chat tables could not be noted for the next start");
+                    .log("could not mark the chat tables as damaged for the next start");
         }
     }
 

@@ -27,9 +27,7 @@ public record ChatMessage(String room, ChatId id, long sequence, String user, St
         boolean shown = !user.isBlank()
                 && user.codePointCount(0, user.length()) <= USER_CHARS_MAX
                 && user.chars().noneMatch(Character::isISOControl);
-        return shown
-                ? Optional.empty()
-                : Optional.of("user must be 1 to " + USER_CHARS_MAX + " characters that can be seen.");
+        return shown ? Optional.empty() : Optional.of("user must be 1 to " + USER_CHARS_MAX + " printable characters.");
     }
 
     /** The rule that a text breaks; empty when it is one. */
@@ -39,7 +37,7 @@ public record ChatMessage(String room, ChatId id, long sequence, String user, St
         }
         return text.getBytes(StandardCharsets.UTF_8).length <= TEXT_BYTES_MAX
                 ? Optional.empty()
-                : Optional.of("text must have at most " + TEXT_BYTES_MAX + " bytes.");
+                : Optional.of("text must be at most " + TEXT_BYTES_MAX + " bytes long.");
     }
 
     public Author author() {
@@ -71,7 +69,7 @@ public record ChatMessage(String room, ChatId id, long sequence, String user, St
     public static ChatMessage read(BinaryReader in) {
         ChatMessage message = new ChatMessage(in.text(), ChatId.read(in), in.i64(), in.text(), in.text(), in.i64());
         if (message.id.stamp() <= 0 || message.sequence <= 0) {
-            throw new Malformed("a message is numbered from 1 on");
+            throw new Malformed("a message number must be at least 1");
         }
         return message;
     }

@@ -362,7 +362,7 @@ public sealed interface Command {
                 Bounds.value(value);
                 Bounds.text("content type", contentType);
                 if (lease instanceof LeaseChoice.Own) {
-                    throw new IllegalArgumentException("a put in a transaction cannot make a lease");
+                    throw new IllegalArgumentException("a put in a transaction cannot create a lease");
                 }
             }
 

@@ -115,7 +115,7 @@ public final class CommandCodec {
         Command.Precondition precondition = PartCodec.readPrecondition(in);
         int kind = in.u8();
         if (!(read(kind, in) instanceof Command.Conditional command)) {
-            throw new Malformed("no condition stands before kind " + kind);
+            throw new Malformed("command type " + kind + " cannot have a precondition");
         }
         return new Command.WhenMatches(precondition, command);
     }

@@ -88,7 +88,7 @@ final class ConfigCodec {
             case DELETE_SCHEMA -> new ConfigCommand.DeleteSchema(in.key());
             case REPORT_CONFIG ->
                 new ConfigCommand.ReportConfig(in.text(), ConfigScope.read(in), in.i64(), in.flag(), in.text());
-            default -> throw new Malformed("no command has kind " + kind);
+            default -> throw new Malformed("unknown command type " + kind);
         };
     }
 
@@ -123,7 +123,7 @@ final class ConfigCodec {
             case MAJORITY -> new Quorum.Majority();
             case ALL -> new Quorum.All();
             case EXACTLY -> new Quorum.Exactly(in.i32());
-            default -> throw new Malformed("no quorum has kind " + kind);
+            default -> throw new Malformed("unknown quorum type " + kind);
         };
     }
 
@@ -155,7 +155,7 @@ final class ConfigCodec {
             case QUORUM_IMPOSSIBLE -> new Outcome.QuorumImpossible(in.i32(), in.i32());
             case CONFIG_REPORTED -> new Outcome.ConfigReported(in.i64(), in.flag());
             case SCHEMA_UNKNOWN -> new Outcome.SchemaUnknown(in.key());
-            default -> throw new Malformed("no outcome has kind " + kind);
+            default -> throw new Malformed("unknown outcome type " + kind);
         };
     }
 }

@@ -61,7 +61,7 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
             Bounds.text("comment", comment);
             Bounds.notNegative("timeout", timeoutMillis);
             if (quorum instanceof Quorum.Exactly(int votes) && votes < 1) {
-                throw new IllegalArgumentException("a quorum needs a vote");
+                throw new IllegalArgumentException("a quorum requires at least one vote");
             }
         }
 
@@ -209,11 +209,11 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
                 .mapToLong(change -> change.json().map(Bytes::size).orElse(0))
                 .sum();
         if (changes.isEmpty() || paths < changes.size() || bytes > Limits.VALUE_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    changes.size() + " changes of " + paths + " paths, " + bytes + " bytes, are no proposal");
+            throw new IllegalArgumentException(changes.size() + " changes to " + paths + " paths with a total of "
+                    + bytes + " bytes are not a valid proposal");
         }
         if (changes.size() > 1 && !precondition.equals(Command.Precondition.NONE)) {
-            throw new IllegalArgumentException("a precondition is about one path");
+            throw new IllegalArgumentException("a precondition requires a change to a single path");
         }
     }
 }

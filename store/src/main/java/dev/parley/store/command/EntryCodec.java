@@ -173,7 +173,8 @@ public final class EntryCodec {
      */
     public static Bytes encodeBatch(long writer, long number, long atMillis, List<EncodedSubmission> submissions) {
         if (submissions.size() > Limits.SUBMISSIONS_PER_BATCH_MAX) {
-            throw new IllegalArgumentException("at most " + Limits.SUBMISSIONS_PER_BATCH_MAX + " submissions");
+            throw new IllegalArgumentException(
+                    "a batch can contain at most " + Limits.SUBMISSIONS_PER_BATCH_MAX + " submissions");
         }
         long content = 0;
         int level = LOWEST_LEVEL;
@@ -198,12 +199,12 @@ public final class EntryCodec {
     public static Decoded decode(Bytes encoded) {
         int end = encoded.size() - CHECKSUM_BYTES;
         if (end < 1) {
-            return new Decoded.Damaged("cut short");
+            return new Decoded.Damaged("the entry is truncated");
         }
         CRC32C sum = new CRC32C();
         sum.update(encoded.unsafeArray(), 0, end);
         if (new BinaryReader(encoded, end, encoded.size()).i32() != (int) sum.getValue()) {
-            return new Decoded.Damaged("its checksum does not match");
+            return new Decoded.Damaged("the checksum does not match");
         }
         try {
             return decodeBody(encoded, end);
@@ -227,14 +228,14 @@ public final class EntryCodec {
             return new Decoded.Unreadable(level);
         }
         if (level < 1) {
-            return new Decoded.Damaged("no entry has level " + level);
+            return new Decoded.Damaged("invalid format level " + level);
         }
         int kind = in.u8();
         LogEntry entry =
                 switch (kind) {
                     case OPEN -> new LogEntry.Open(in.uuid(), in.text());
                     case BATCH -> decodeBatch(in, level);
-                    default -> throw new Malformed("no entry has kind " + kind);
+                    default -> throw new Malformed("unknown entry type " + kind);
                 };
         in.expectEnd();
         return new Decoded.Entry(entry);
@@ -273,7 +274,8 @@ public final class EntryCodec {
         Command command = CommandCodec.read(in);
         in.expectEnd();
         if (command.sinceLevel() > level) {
-            throw new Malformed("an entry of level " + level + " has a command of level " + command.sinceLevel());
+            throw new Malformed(
+                    "an entry of format level " + level + " contains a command of level " + command.sinceLevel());
         }
         return new Submission(command, author, idempotency, fences, correlation, user, origin);
     }

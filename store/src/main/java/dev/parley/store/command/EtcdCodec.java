@@ -66,7 +66,7 @@ final class EtcdCodec {
             case OF_NUMBER ->
                 new Compare.OfNumber(range, read(in, Compare.Number.values(), each -> each.code), relation, in.i64());
             case OF_VALUE -> new Compare.OfValue(range, relation, in.longBytes(Limits.ETCD_VALUE_BYTES_MAX));
-            default -> throw new Malformed("no comparison has kind " + kind);
+            default -> throw new Malformed("unknown comparison type " + kind);
         };
     }
 
@@ -100,7 +100,7 @@ final class EtcdCodec {
             case DELETE_RANGE -> new Request.DeleteRange(PartCodec.readRange(in), in.flag());
             case RANGE -> new Request.Range(readRangeRead(in));
             case NESTED -> new Request.Nested(readTransaction(in));
-            default -> throw new Malformed("no request has kind " + kind);
+            default -> throw new Malformed("unknown request type " + kind);
         };
     }
 
@@ -135,7 +135,7 @@ final class EtcdCodec {
                 return constant;
             }
         }
-        throw new Malformed("no constant has code " + code);
+        throw new Malformed("unknown enum code " + code);
     }
 
     static void write(BinaryWriter out, EtcdTransactionDone done) {
@@ -186,7 +186,7 @@ final class EtcdCodec {
                 yield new Response.Range(revision, new RangeRead.Found(readItems(in), more, count));
             }
             case NESTED -> new Response.Nested(in.flag(), readResponses(in));
-            default -> throw new Malformed("no response has kind " + kind);
+            default -> throw new Malformed("unknown response type " + kind);
         };
     }
 

@@ -29,7 +29,8 @@ public record EtcdTransaction(List<Compare> comparisons, List<Request> success, 
         failure = Bounds.list("requests", failure, Limits.OPERATIONS_PER_TRANSACTION_MAX);
         if (size(comparisons, success, failure) > Limits.OPERATIONS_PER_TRANSACTION_MAX) {
             throw new IllegalArgumentException(
-                    "at most " + Limits.OPERATIONS_PER_TRANSACTION_MAX + " requests, with those of the levels above");
+                    "a transaction can contain at most " + Limits.OPERATIONS_PER_TRANSACTION_MAX
+                            + " requests, including those of its enclosing transactions");
         }
     }
 

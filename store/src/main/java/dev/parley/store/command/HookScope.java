@@ -22,7 +22,7 @@ public record HookScope(String prefix, List<String> profiles) {
         Bounds.size("prefix", Bytes.utf8(prefix), Key.SIZE_BYTES_MAX);
         profiles = Bounds.list("profiles", profiles, Limits.LABELS_MAX);
         if (!profiles.stream().allMatch(ProfilePaths::isProfile)) {
-            throw new IllegalArgumentException("profiles must be names, were " + profiles);
+            throw new IllegalArgumentException("profiles must be valid names, were " + profiles);
         }
     }
 

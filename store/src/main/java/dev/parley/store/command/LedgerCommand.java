@@ -46,7 +46,7 @@ public sealed interface LedgerCommand extends Command.ClientCommand {
             for (int i = 0; i < entries.size(); i++) {
                 LedgerEntry entry = entries.get(i);
                 if (entry.sequence() != after + i + 1 || entry.stamp() <= stamp) {
-                    throw new IllegalArgumentException("entry " + entry.sequence() + " does not follow");
+                    throw new IllegalArgumentException("entry " + entry.sequence() + " is out of order");
                 }
                 stamp = entry.stamp();
             }

@@ -85,7 +85,7 @@ final class LockCodec {
             case SET_CANDIDATE_VALUE -> new LockCommand.SetCandidateValue(LockName.read(in), in.i64(), in.shortBytes());
             case PUT_GUARD -> new LockCommand.PutGuard(in.text(), in.text(), in.shortBytes());
             case DELETE_GUARD -> new LockCommand.DeleteGuard(in.text(), in.text());
-            default -> throw new Malformed("no command has kind " + kind);
+            default -> throw new Malformed("unknown command type " + kind);
         };
     }
 
@@ -137,7 +137,7 @@ final class LockCodec {
             case LIMIT_DIFFERS -> new Outcome.LimitDiffers(LockName.read(in), in.i32());
             case GUARDED -> new Outcome.Guarded(in.text(), in.shortBytes());
             case GUARD_UNKNOWN -> new Outcome.GuardUnknown(in.text(), in.text());
-            default -> throw new Malformed("no outcome has kind " + kind);
+            default -> throw new Malformed("unknown outcome type " + kind);
         };
     }
 

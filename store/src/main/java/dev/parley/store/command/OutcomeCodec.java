@@ -58,7 +58,7 @@ public final class OutcomeCodec {
         BinaryReader in = new BinaryReader(encoded);
         int level = in.u8();
         if (level != LEVEL) {
-            throw new Malformed("no outcome has level " + level);
+            throw new Malformed("invalid outcome format level " + level);
         }
         Outcome outcome = read(in);
         in.expectEnd();
@@ -145,7 +145,7 @@ public final class OutcomeCodec {
     private static Outcome readFirst(BinaryReader in) {
         Outcome first = read(in);
         if (first instanceof Outcome.Replayed) {
-            throw new Malformed("a replay of a replay");
+            throw new Malformed("a replayed outcome contains another replayed outcome");
         }
         return first;
     }
@@ -190,7 +190,7 @@ public final class OutcomeCodec {
                 boolean more = in.flag();
                 yield new Result.Range(List.copyOf(in.list(Limits.RANGE_ITEMS_MAX, () -> readItem(in))), more);
             }
-            default -> throw new Malformed("no result has kind " + kind);
+            default -> throw new Malformed("unknown result type " + kind);
         };
     }
 

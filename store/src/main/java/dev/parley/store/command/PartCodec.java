@@ -51,7 +51,7 @@ public final class PartCodec {
             case NO_LEASE -> new LeaseChoice.None();
             case EXISTING_LEASE -> new LeaseChoice.Existing(in.i64());
             case OWN_LEASE -> new LeaseChoice.Own(Duration.ofMillis(in.i64()));
-            default -> throw new Malformed("no choice of lease has kind " + kind);
+            default -> throw new Malformed("unknown lease option " + kind);
         };
     }
 
@@ -85,7 +85,7 @@ public final class PartCodec {
             case ABSENT -> new Match.Absent();
             case ANY -> new Match.Any();
             case ONE_OF -> new Match.OneOf(in.list(Limits.TAGS_PER_CONDITION_MAX, in::i64));
-            default -> throw new Malformed("no condition has kind " + kind);
+            default -> throw new Malformed("unknown condition type " + kind);
         };
     }
 
@@ -120,7 +120,7 @@ public final class PartCodec {
         return switch (kind) {
             case OF_NUMBER -> new Comparison.OfNumber(key, fieldOf(in.u8()), relation, in.i64());
             case OF_VALUE -> new Comparison.OfValue(key, relation, in.longBytes(Limits.VALUE_BYTES_MAX));
-            default -> throw new Malformed("no comparison has kind " + kind);
+            default -> throw new Malformed("unknown comparison type " + kind);
         };
     }
 
@@ -151,7 +151,7 @@ public final class PartCodec {
             case GET -> new Operation.Get(in.key());
             case DELETE -> new Operation.Delete(readRange(in));
             case RANGE -> new Operation.Range(readRange(in), in.i32());
-            default -> throw new Malformed("no operation has kind " + kind);
+            default -> throw new Malformed("unknown operation type " + kind);
         };
     }
 
@@ -170,7 +170,7 @@ public final class PartCodec {
             case 2 -> Relation.NOT_EQUAL;
             case 3 -> Relation.LESS;
             case 4 -> Relation.GREATER;
-            default -> throw new Malformed("no relation has code " + code);
+            default -> throw new Malformed("unknown comparison operator " + code);
         };
     }
 
@@ -187,7 +187,7 @@ public final class PartCodec {
             case 1 -> Field.VERSION;
             case 2 -> Field.CREATE_REVISION;
             case 3 -> Field.MOD_REVISION;
-            default -> throw new Malformed("no field has code " + code);
+            default -> throw new Malformed("unknown field code " + code);
         };
     }
 }

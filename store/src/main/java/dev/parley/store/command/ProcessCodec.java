@@ -119,7 +119,7 @@ final class ProcessCodec {
             case FORGET_INSTANCE -> new PlacementCommand.ForgetInstance(in.i64(), in.text(), in.text(), in.i64());
             case REPORT_INSTANCE -> new ReportInstance(in.text(), in.text(), in.i64(), readReport(in));
             case NOTE_REDISTRIBUTION -> new PlacementCommand.NoteRedistribution(in.i64(), in.flag(), in.i32());
-            default -> throw new Malformed("no command has kind " + kind);
+            default -> throw new Malformed("unknown command type " + kind);
         };
     }
 
@@ -131,7 +131,7 @@ final class ProcessCodec {
             case FINISHED -> new Report.Finished(in.i32());
             case FAILED -> new Report.Failed(in.i32(), in.text());
             case RELEASED -> new Report.Released(readOptional(in, Limits.HANDED_OVER_BYTES_MAX));
-            default -> throw new Malformed("no report has kind " + kind);
+            default -> throw new Malformed("unknown report type " + kind);
         };
     }
 
@@ -170,7 +170,7 @@ final class ProcessCodec {
             case NAME_TAKEN -> new Outcome.ProcessNameTaken(in.text());
             case UNKNOWN -> new Outcome.ProcessUnknown(in.text());
             case IMMOVABLE -> new Outcome.ProcessImmovable(in.text(), in.text());
-            default -> throw new Malformed("no outcome has kind " + kind);
+            default -> throw new Malformed("unknown outcome type " + kind);
         };
     }
 }

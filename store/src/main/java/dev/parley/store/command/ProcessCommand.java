@@ -61,7 +61,7 @@ public sealed interface ProcessCommand extends Command.ClientCommand {
                         return each;
                     }
                 }
-                throw new Malformed("no wish " + code);
+                throw new Malformed("unknown process action " + code);
             }
         }
 

@@ -139,7 +139,7 @@ final class RecordCodec {
                 texts.forEach(text -> out.text((String) text));
             }
             case Origin origin -> out.i64(origin.stamp()).text(origin.correlation());
-            default -> throw new IllegalStateException("there is no form for " + value.getClass());
+            default -> throw new IllegalStateException("no encoding is defined for " + value.getClass());
         }
     }
 
@@ -147,13 +147,13 @@ final class RecordCodec {
     Object read(int kind, BinaryReader in) {
         Shape shape = byKind.get(kind);
         if (shape == null) {
-            throw new IllegalStateException("nothing is stored as " + kind);
+            throw new IllegalStateException("unknown record type " + kind);
         }
         Object[] values = new Object[shape.components().length];
         for (int i = 0; i < values.length; i++) {
             Function<BinaryReader, Object> reader = READERS.get(shape.components()[i].getType());
             if (reader == null) {
-                throw new IllegalStateException("there is no form for " + shape.components()[i]);
+                throw new IllegalStateException("no encoding is defined for " + shape.components()[i]);
             }
             values[i] = reader.apply(in);
         }

@@ -27,6 +27,6 @@ public enum RestartPolicy {
                 return each;
             }
         }
-        throw new Malformed("no restart policy " + code);
+        throw new Malformed("unknown restart policy " + code);
     }
 }

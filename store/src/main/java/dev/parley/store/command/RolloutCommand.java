@@ -62,7 +62,7 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
                     return wish;
                 }
             }
-            throw new Malformed("no wish has code " + code);
+            throw new Malformed("unknown roll-out action " + code);
         }
     }
 

@@ -24,7 +24,7 @@ public record ArchivedConfig(MapView source, long newest) implements ReadThrough
         private final long readableSince;
 
         private VersionGone(long readableSince) {
-            super("the path can be read from revision " + readableSince, null, false, false);
+            super("the history of this path starts at revision " + readableSince, null, false, false);
             this.readableSince = readableSince;
         }
 

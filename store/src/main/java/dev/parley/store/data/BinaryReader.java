@@ -104,7 +104,7 @@ public final class BinaryReader {
     public int count(int max) {
         int count = i32();
         if (count < 0 || count > max) {
-            throw new Malformed("a count of " + count + " is not within 0 to " + max);
+            throw new Malformed("a count must be 0 to " + max + ", was " + count);
         }
         return count;
     }
@@ -129,14 +129,14 @@ public final class BinaryReader {
 
     public void expectEnd() {
         if (at != end) {
-            throw new Malformed((end - at) + " bytes too many");
+            throw new Malformed((end - at) + " unexpected trailing bytes");
         }
     }
 
     private int take(int count) {
         int from = at;
         if (count > end - from) {
-            throw new Malformed("cut short");
+            throw new Malformed("the data is truncated");
         }
         at = from + count;
         return from;

@@ -76,7 +76,7 @@ public final class BinaryWriter {
     /** At most 65,535 bytes. */
     public BinaryWriter shortBytes(byte[] value) {
         if (value.length > 0xFFFF) {
-            throw new IllegalArgumentException("a short field must have at most 65535 bytes, had " + value.length);
+            throw new IllegalArgumentException("a short field must be at most 65535 bytes long, was " + value.length);
         }
         return u16(value.length).raw(value);
     }

@@ -21,7 +21,7 @@ public final class Bounds {
 
     public static void node(String node) {
         if (node.isEmpty() || node.length() > NODE_CHARS_MAX) {
-            throw new IllegalArgumentException("a node's name must have 1 to " + NODE_CHARS_MAX + " characters");
+            throw new IllegalArgumentException("a node name must be 1 to " + NODE_CHARS_MAX + " characters long");
         }
     }
 
@@ -38,14 +38,15 @@ public final class Bounds {
     public static void owner(String owner) {
         if (owner.isEmpty() || owner.length() > Limits.OWNER_CHARS_MAX || owner.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
-                    "an owner must have 1 to " + Limits.OWNER_CHARS_MAX + " characters and no U+0000");
+                    "an owner must be 1 to " + Limits.OWNER_CHARS_MAX + " characters long and must not contain U+0000");
         }
     }
 
     public static void permits(int permits, int limit) {
         if (limit < 1 || limit > Limits.PERMITS_MAX || permits < 1 || permits > limit) {
-            throw new IllegalArgumentException(
-                    permits + " of " + limit + " permits are not within 1 to " + Limits.PERMITS_MAX);
+            throw new IllegalArgumentException(permits + " of " + limit
+                    + " permits cannot be acquired: the permits must not exceed the limit, and both must be 1 to "
+                    + Limits.PERMITS_MAX);
         }
     }
 
@@ -61,7 +62,7 @@ public final class Bounds {
 
     public static <T> List<T> list(String what, List<T> list, int countMax) {
         if (list.size() > countMax) {
-            throw new IllegalArgumentException("at most " + countMax + " " + what + ", had " + list.size());
+            throw new IllegalArgumentException("at most " + countMax + " " + what + " are allowed, got " + list.size());
         }
         return List.copyOf(list);
     }
@@ -99,6 +100,6 @@ public final class Bounds {
     }
 
     private static IllegalArgumentException tooLong(String what, int sizeMax) {
-        return new IllegalArgumentException(what + " must have at most " + sizeMax + " bytes");
+        return new IllegalArgumentException(what + " must be at most " + sizeMax + " bytes long");
     }
 }

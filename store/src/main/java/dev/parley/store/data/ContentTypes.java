@@ -27,7 +27,7 @@ public final class ContentTypes {
 
     public static String ofCode(int code) {
         if (code > CODED.size()) {
-            throw new Malformed("no content type has code " + code);
+            throw new Malformed("unknown content type code " + code);
         }
         return CODED.get(code - 1);
     }

@@ -80,7 +80,7 @@ public enum Keyspace {
             case 42 -> CONFIG_PROTECTION;
             case 43 -> CONFIG_REVIEW;
             case 130 -> QUOTA;
-            default -> throw new Malformed("no keyspace has code " + code);
+            default -> throw new Malformed("unknown keyspace code " + code);
         };
     }
 

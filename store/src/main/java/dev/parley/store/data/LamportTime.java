@@ -14,7 +14,7 @@ public record LamportTime(long value) implements Comparable<LamportTime> {
 
     public LamportTime {
         if (value < 0) {
-            throw new IllegalArgumentException("a stamp is not negative, was " + value);
+            throw new IllegalArgumentException("a Lamport timestamp must not be negative, was " + value);
         }
     }
 

@@ -48,7 +48,7 @@ public record LedgerEntry(
                 || entry.stamp > Limits.STAMP_MAX
                 || entry.value.size() > Limits.VALUE_BYTES_MAX
                 || !entry.content().equals(content)) {
-            throw new Malformed("these bytes are no entry");
+            throw new Malformed("the data is not a valid ledger entry");
         }
         return entry;
     }

@@ -34,7 +34,7 @@ public record LockName(Kind kind, String name) {
             return Arrays.stream(values())
                     .filter(kind -> kind.code == code)
                     .findFirst()
-                    .orElseThrow(() -> new Malformed("no kind of lock has code " + code));
+                    .orElseThrow(() -> new Malformed("unknown lock type " + code));
         }
     }
 

@@ -58,7 +58,7 @@ public final class VersionCodec {
                 in.expectEnd();
                 yield new Version.Tombstone(modRevision);
             }
-            default -> throw new Malformed("neither a value nor a tombstone");
+            default -> throw new Malformed("a stored version is neither a value nor a tombstone");
         };
     }
 

@@ -14,7 +14,7 @@ public record Frontier(long count, List<Hash> peaks) {
     public Frontier {
         peaks = List.copyOf(peaks);
         if (count < 0 || peaks.size() != Long.bitCount(count)) {
-            throw new IllegalArgumentException(peaks.size() + " peaks cannot be of " + count + " leaves");
+            throw new IllegalArgumentException(peaks.size() + " peaks do not match a tree of " + count + " leaves");
         }
     }
 

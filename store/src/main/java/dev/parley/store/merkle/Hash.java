@@ -16,7 +16,7 @@ public final class Hash {
     /** Takes ownership of {@code content}: the caller must not change it any more. */
     static Hash wrap(byte[] content) {
         if (content.length != BYTES) {
-            throw new IllegalArgumentException("a hash has " + BYTES + " bytes, not " + content.length);
+            throw new IllegalArgumentException("a hash must be " + BYTES + " bytes long, was " + content.length);
         }
         return new Hash(content);
     }
@@ -24,7 +24,8 @@ public final class Hash {
     /** A copy of the bytes from {@code offset} on. @throws IllegalArgumentException when there are fewer than 32 */
     public static Hash copyOf(byte[] source, int offset) {
         if (offset < 0 || source.length - offset < BYTES) {
-            throw new IllegalArgumentException("no hash at " + offset + " of " + source.length + " bytes");
+            throw new IllegalArgumentException(
+                    "cannot read a hash at offset " + offset + " of " + source.length + " bytes");
         }
         return new Hash(Arrays.copyOfRange(source, offset, offset + BYTES));
     }

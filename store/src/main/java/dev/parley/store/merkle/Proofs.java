@@ -15,7 +15,7 @@ public final class Proofs {
      */
     public static List<Hash> inclusion(Hasher hasher, Subtrees subtrees, long index, long count) {
         if (index < 0 || index >= count) {
-            throw new IllegalArgumentException("no leaf " + index + " among " + count);
+            throw new IllegalArgumentException("leaf " + index + " does not exist in a tree of " + count + " leaves");
         }
         Edge edge = new Edge(hasher, subtrees.frontier(count));
         List<Hash> path = new ArrayList<>();
@@ -41,7 +41,8 @@ public final class Proofs {
      */
     public static List<Hash> consistency(Subtrees subtrees, long from, long to) {
         if (from < 0 || from > to) {
-            throw new IllegalArgumentException("no tree of " + from + " leaves among those up to " + to);
+            throw new IllegalArgumentException(
+                    "cannot prove consistency from a tree of " + from + " leaves to a tree of " + to + " leaves");
         }
         List<Hash> path = new ArrayList<>(subtrees.frontier(from).peaks());
         for (long at = from; at < to; ) {

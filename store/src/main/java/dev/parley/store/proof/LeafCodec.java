@@ -109,7 +109,7 @@ public final class LeafCodec {
         return switch (kind) {
             case PUT -> Optional.of(in.hash());
             case DELETE -> Optional.empty();
-            default -> throw new Malformed("no change has kind " + kind);
+            default -> throw new Malformed("unknown change type " + kind);
         };
     }
 }

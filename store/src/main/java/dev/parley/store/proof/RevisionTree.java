@@ -74,13 +74,13 @@ public final class RevisionTree {
         requireKept(revision);
         requireKept(of);
         if (!has(revision) || of < revision) {
-            throw new IllegalArgumentException("no revision " + revision + " among those up to " + of);
+            throw new IllegalArgumentException("revision " + revision + " is not in the tree at revision " + of);
         }
         RevisionRecord record = record(revision);
         Bytes content = LeafCodec.encode(record, change -> item(change, revision));
         Hash leaf = record.hash().completed().getFirst();
         if (!hasher.leaf(content.unsafeArray()).equals(leaf)) {
-            throw new IllegalStateException("what is kept of revision " + revision + " is not what was hashed");
+            throw new IllegalStateException("the stored data of revision " + revision + " does not match its hash");
         }
         long index = leaves(revision) - 1;
         List<Hash> path = Proofs.inclusion(hasher, subtrees(), index, leaves(of));
@@ -182,13 +182,14 @@ public final class RevisionTree {
 
     private void requireKept(long revision) {
         if (revision < first()) {
-            throw new IllegalArgumentException("revision " + revision + " is below " + first());
+            throw new IllegalArgumentException(
+                    "revision " + revision + " is older than the first retained revision, " + first());
         }
     }
 
     private RevisionRecord record(long revision) {
         return view.revision(revision)
-                .orElseThrow(() -> new IllegalArgumentException("revision " + revision + " is not kept"));
+                .orElseThrow(() -> new IllegalArgumentException("revision " + revision + " is not retained"));
     }
 
     /** What the key of a change adds to the live state at a revision; a tombstone may be gone for good. */

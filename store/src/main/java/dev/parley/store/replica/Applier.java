@@ -69,20 +69,21 @@ public final class Applier {
             // Newer programs may apply even old commands in another way from that level on.
             return new Step.Impossible(
                     "entry-of-newer-format",
-                    "the cluster writes entries of level " + agreedLevel + ", this program reads up to "
-                            + EntryCodec.FORMAT_LEVEL + "; start the version here that the other nodes have");
+                    "the cluster uses format level " + agreedLevel
+                            + ", but this version of Parley only reads up to level " + EntryCodec.FORMAT_LEVEL
+                            + "; upgrade this node to the version that the other nodes run");
         }
         LogIndex expected = store.position().applied().next();
         if (!stored.index().equals(expected)) {
             return new Step.Impossible(
-                    "log-out-of-order", "entry " + expected + " was asked for, " + stored.index() + " came");
+                    "log-out-of-order", "expected log entry " + expected + ", but received entry " + stored.index());
         }
         return switch (EntryCodec.decode(stored.content())) {
             case Decoded.Unreadable(int level) ->
                 new Step.Impossible(
                         "entry-of-newer-format",
-                        "entry " + expected + " is of level " + level + ", this program reads up to "
-                                + EntryCodec.FORMAT_LEVEL);
+                        "entry " + expected + " has format level " + level
+                                + ", but this version of Parley only reads up to level " + EntryCodec.FORMAT_LEVEL);
             case Decoded.Damaged(String why) -> new Step.Impossible("entry-damaged", "entry " + expected + ": " + why);
             case Decoded.Entry(LogEntry entry) -> apply(stored, entry);
         };

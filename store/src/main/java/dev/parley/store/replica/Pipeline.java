@@ -307,7 +307,7 @@ final class Pipeline {
     private Send answered(long ticket) {
         Send send = inFlight.remove(ticket);
         if (send == null) {
-            throw new IllegalStateException("the log answered ticket " + ticket + ", which is not in flight");
+            throw new IllegalStateException("the log responded to ticket " + ticket + ", which is not in flight");
         }
         return send;
     }

@@ -95,7 +95,8 @@ final class ReplicaCore {
                 config.node(), log.id(), store, snapshots, session, readiness, pipeline, this::onSnapshot);
         store.log()
                 .filter(followed -> !followed.equals(log.id()))
-                .ifPresent(followed -> fail("store-of-another-log", "the tables follow " + followed));
+                .ifPresent(followed ->
+                        fail("store-of-another-log", "this node's tables belong to a different log, " + followed));
     }
 
     // -- inputs ---------------------------------------------------------------------------------------------------

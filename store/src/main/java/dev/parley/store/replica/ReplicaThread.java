@@ -173,7 +173,7 @@ final class ReplicaThread implements AutoCloseable {
             if (stopBy.isPresent() && FullDiskWait.isDiskFull(cause)) {
                 return; // the log has everything that was to be written
             }
-            faults.fault("the replica's owner thread must not fail", cause);
+            faults.fault("the replica thread failed unexpectedly", cause);
         }
     }
 
@@ -183,7 +183,7 @@ final class ReplicaThread implements AutoCloseable {
             loggedProblem = problem;
             LOG.atError()
                     .addKeyValue("problem", problem)
-                    .log("the node stopped serving requests; solve the problem, then restart it");
+                    .log("the node stopped serving requests; fix the problem, then restart the node");
         }
         publishedNanos = now();
         published = next;

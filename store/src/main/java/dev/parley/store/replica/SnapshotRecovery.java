@@ -52,7 +52,11 @@ final class SnapshotRecovery {
         // The tables may be set aside, and should then hold everything that this node has applied.
         store.requestFlush();
         long applied = store.position().applied().value();
-        begin(trimmed, "entries up to " + trimmed + " are gone, this node has applied " + applied, nowNanos);
+        begin(
+                trimmed,
+                "the log was trimmed up to entry " + trimmed + ", but this node has only applied entries up to "
+                        + applied,
+                nowNanos);
     }
 
     /** Something in the tables does not verify, so nothing is served from them any more. */

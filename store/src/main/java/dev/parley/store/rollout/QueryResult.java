@@ -42,7 +42,7 @@ public record QueryResult(Kind kind, String detail) {
     public static QueryResult read(BinaryReader in) {
         int ordinal = in.u8();
         if (ordinal >= Kind.values().length) {
-            throw new Malformed("no query result has kind " + ordinal);
+            throw new Malformed("unknown query result type " + ordinal);
         }
         return new QueryResult(Kind.values()[ordinal], in.text());
     }

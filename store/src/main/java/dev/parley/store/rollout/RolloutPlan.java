@@ -59,7 +59,7 @@ public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold sile
         healthQuery.ifPresent(query -> Bounds.text("health query", query));
         stages = Bounds.list("stages", stages, Limits.STAGES_MAX);
         if (stages.isEmpty()) {
-            throw new IllegalArgumentException("a roll-out needs a stage");
+            throw new IllegalArgumentException("a roll-out needs at least one stage");
         }
     }
 

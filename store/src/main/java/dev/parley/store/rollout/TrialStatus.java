@@ -21,7 +21,7 @@ public enum TrialStatus {
     public static TrialStatus read(BinaryReader in) {
         int ordinal = in.u8();
         if (ordinal >= values().length) {
-            throw new Malformed("no trial has status " + ordinal);
+            throw new Malformed("unknown trial status " + ordinal);
         }
         return values()[ordinal];
     }

@@ -98,8 +98,9 @@ final class EtcdTransactionHandler extends EtcdEvaluation {
                 switch (request) {
                     case Request.Put put -> put(put);
                     case Request.DeleteRange delete -> delete(delete);
-                    case Request.Range range -> throw new IllegalArgumentException("a read is no write");
-                    case Request.Nested nested -> throw new IllegalArgumentException("a transaction is no write");
+                    case Request.Range range -> throw new IllegalArgumentException("expected a write, but got a read");
+                    case Request.Nested nested ->
+                        throw new IllegalArgumentException("expected a write, but got a nested transaction");
                 };
         if (pending.weight() > Limits.KEYS_PER_COMMAND_MAX) {
             refuse(new Outcome.RangeTooLarge(Limits.KEYS_PER_COMMAND_MAX));

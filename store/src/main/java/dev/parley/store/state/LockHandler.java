@@ -55,7 +55,7 @@ final class LockHandler {
         return switch (acquire.lease()) {
             case LeaseChoice.Existing(long lease) -> acquire(run, author, acquire, lock, lease);
             case LeaseChoice.Own own -> claim(run, author, acquire, lock, Leases.newId(run.map(), run.nextRevision()));
-            case LeaseChoice.None none -> throw new IllegalStateException("a lock without a lease");
+            case LeaseChoice.None none -> throw new IllegalStateException("a lock request has no lease");
         };
     }
 

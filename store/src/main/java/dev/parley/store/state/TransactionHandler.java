@@ -103,7 +103,7 @@ final class TransactionHandler {
         return switch (choice) {
             case LeaseChoice.None none -> LeaseId.NONE;
             case LeaseChoice.Existing existing -> existing.lease();
-            case LeaseChoice.Own own -> throw new IllegalStateException("a transaction made a lease");
+            case LeaseChoice.Own own -> throw new IllegalStateException("a transaction unexpectedly created a lease");
         };
     }
 

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 public record DiskShortage(Path directory, long freeBytes, long reserveBytes) {
     /** For people: {@code 200 MiB free in /data/tables, storage.reserve asks for 256 MiB}. */
     public String text() {
-        return readable(freeBytes) + " free in " + directory + ", storage.reserve asks for " + readable(reserveBytes);
+        return readable(freeBytes) + " free in " + directory + ", but storage.reserve requires "
+                + readable(reserveBytes);
     }
 
     private static String readable(long bytes) {

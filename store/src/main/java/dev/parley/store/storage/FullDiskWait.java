@@ -38,7 +38,7 @@ public final class FullDiskWait {
             try {
                 T written = write.run();
                 if (full.compareAndSet(true, false)) {
-                    LOG.atInfo().addKeyValue("directory", directory).log("the disk has space again");
+                    LOG.atInfo().addKeyValue("directory", directory).log("disk space is available again");
                 }
                 return written;
             } catch (IOException failure) {
@@ -48,7 +48,7 @@ public final class FullDiskWait {
                 if (full.compareAndSet(false, true)) {
                     LOG.atError()
                             .addKeyValue("directory", directory)
-                            .log("the disk is full; writes wait until there is space");
+                            .log("the disk is full; writes are paused until space is available");
                 }
             }
         }

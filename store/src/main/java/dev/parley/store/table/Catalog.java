@@ -58,7 +58,7 @@ final class Catalog {
         List<String> orphans =
                 files.stream().filter(file -> !file.equals(ASIDE)).toList();
         if (!orphans.isEmpty()) {
-            throw new DamagedTables("there is no " + Manifest.FILE + " beside " + orphans);
+            throw new DamagedTables(Manifest.FILE + " is missing, but these table files exist: " + orphans);
         }
         Catalog catalog = new Catalog(disk, Manifest.fresh(freshId.get()));
         catalog.commit(UnaryOperator.identity());

@@ -111,7 +111,7 @@ public final class Checkpoint implements AutoCloseable {
      */
     public int read(File file, long offset, ByteBuffer into) {
         if (!files.contains(file)) {
-            throw new IllegalArgumentException("not of this checkpoint: " + file.name());
+            throw new IllegalArgumentException(file.name() + " is not part of this checkpoint");
         }
         if (closed.get()) {
             throw new IllegalStateException("the checkpoint is closed");

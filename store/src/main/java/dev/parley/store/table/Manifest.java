@@ -102,20 +102,20 @@ record Manifest(UUID store, Optional<UUID> log, Position position, List<TableInf
                 || !Arrays.equals(
                         checksumLine(encoded, body).getBytes(StandardCharsets.US_ASCII),
                         Arrays.copyOfRange(encoded, body, encoded.length))) {
-            throw new StoreFailure(FILE + " is damaged: its checksum does not fit");
+            throw new StoreFailure(FILE + " is damaged: its checksum does not match");
         }
         List<String> lines =
                 new String(encoded, 0, body, StandardCharsets.US_ASCII).lines().toList();
         try {
             return parse(lines);
         } catch (RuntimeException unknown) {
-            throw new UnknownFormat(FILE + " is of a version that this one cannot read", unknown);
+            throw new UnknownFormat(FILE + " has a format that this version of Parley cannot read", unknown);
         }
     }
 
     private static Manifest parse(List<String> lines) {
         if (!lines.getFirst().equals(FIRST_LINE)) {
-            throw new IllegalArgumentException("it begins with " + lines.getFirst());
+            throw new IllegalArgumentException("unexpected first line: " + lines.getFirst());
         }
         Words store = new Words(lines.get(1)).skip("store");
         Words log = new Words(lines.get(2)).skip("log");
@@ -165,7 +165,7 @@ record Manifest(UUID store, Optional<UUID> log, Position position, List<TableInf
         Words skip(String expected) {
             String word = next();
             if (!word.equals(expected)) {
-                throw new IllegalArgumentException("\"" + word + "\" where \"" + expected + "\" belongs");
+                throw new IllegalArgumentException("expected \"" + expected + "\", but found \"" + word + "\"");
             }
             return this;
         }

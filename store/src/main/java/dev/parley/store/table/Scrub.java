@@ -68,9 +68,9 @@ public final class Scrub {
                 add(name, Optional.empty(), "is " + file.sizeBytes() + " bytes long, expected " + sizeBytes);
             } else if (!FileDigests.sha256Of(file).equals(sha256)) {
                 List<Integer> pages = paged ? damagedPages(file) : List.of();
-                pages.forEach(page -> add(name, Optional.of(page), "the page's checksum does not fit"));
+                pages.forEach(page -> add(name, Optional.of(page), "the page's checksum does not match"));
                 if (pages.isEmpty()) {
-                    add(name, Optional.empty(), "does not have the hash that " + Manifest.FILE + " names");
+                    add(name, Optional.empty(), "does not match the checksum in " + Manifest.FILE);
                 }
             }
             read.accept(file.sizeBytes());

@@ -147,7 +147,7 @@ public final class TableStore implements StateStore {
     public void bind(UUID log) {
         Optional<UUID> bound = log();
         if (bound.isPresent() && !bound.get().equals(log)) {
-            throw new IllegalStateException("bound to log " + bound.get() + ", not to " + log);
+            throw new IllegalStateException("the tables belong to log " + bound.get() + ", not to log " + log);
         }
         if (bound.isEmpty()) {
             inUse.catalog().commit(manifest -> manifest.withLog(log));
@@ -234,7 +234,7 @@ public final class TableStore implements StateStore {
     @Override
     public void install(Incoming incoming, Replaced former) {
         if (!(incoming instanceof IncomingTables.Complete)) {
-            throw new IllegalArgumentException("not tables: " + incoming);
+            throw new IllegalArgumentException("the snapshot does not consist of table files: " + incoming);
         }
         TableDirectory place =
                 directory.orElseThrow(() -> new IllegalStateException("this store has no directory of its own"));
@@ -246,7 +246,7 @@ public final class TableStore implements StateStore {
 
     private void openInstalled(Disk disk) {
         Catalog catalog = Catalog.open(disk, () -> {
-            throw new StoreFailure("the tables that were just installed are gone");
+            throw new StoreFailure("the newly installed tables are missing");
         });
         List<Table> tables = catalog.openTables();
         inUse = use(disk, catalog, tables);

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * every file it names. Reads everything, changes nothing. Any thread.
  */
 public final class TableVerification {
-    private static final String NOT_AS_NAMED = "does not have the hash that " + Manifest.FILE + " names";
+    private static final String NOT_AS_NAMED = "does not match the checksum in " + Manifest.FILE;
 
     private final Disk disk;
     private final List<Damage> damage = new ArrayList<>();

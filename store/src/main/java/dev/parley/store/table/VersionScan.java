@@ -224,7 +224,7 @@ final class VersionScan {
         byte[] key() {
             VersionEntry current = entry;
             if (current == null) {
-                throw new IllegalStateException("the cursor is at its end");
+                throw new IllegalStateException("the cursor is exhausted");
             }
             return current.key();
         }

@@ -231,7 +231,7 @@ public record ConfigProposal(
             case 3 -> new Verdict.Rejected();
             case 4 -> new Verdict.Refused(OutcomeCodec.decode(in.longBytes(Limits.REMEMBERED_ANSWER_BYTES_MAX)));
             case 5 -> new Verdict.Aborted();
-            default -> throw new Malformed("no verdict has kind " + kind);
+            default -> throw new Malformed("unknown verdict type " + kind);
         };
     }
 

@@ -90,7 +90,7 @@ public abstract class EtcdEvaluation {
 
         @Override
         protected Response write(Request request) {
-            throw new IllegalArgumentException("this transaction writes: " + request);
+            throw new IllegalArgumentException("a read-only transaction contains a write: " + request);
         }
     }
 

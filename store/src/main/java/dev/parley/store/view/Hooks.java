@@ -107,8 +107,8 @@ public final class Hooks {
         return Access.rights(view, user, revision)
                 .missing(Need.ofCluster(Verb.READ))
                 .map(missing -> user.isEmpty()
-                        ? "The hook belongs to no user. Put it again."
-                        : "The user " + user + " lacks the right: " + missing + ".");
+                        ? "The hook has no owner. Save the hook again to become its owner."
+                        : "The user " + user + " lacks the permission: " + missing + ".");
     }
 
     /** The hook needs no notification of cluster events up to this sequence. */

@@ -79,7 +79,7 @@ public final class Processes {
                     return each;
                 }
             }
-            throw new Malformed("no stage " + code);
+            throw new Malformed("unknown process stage " + code);
         }
 
         /** Whether nothing of the instance runs any more. */

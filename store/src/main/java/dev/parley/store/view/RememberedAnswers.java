@@ -133,6 +133,7 @@ public final class RememberedAnswers {
     private static Place placeOf(StateMap map, long sequence) {
         return map.cell(SystemKeys.answered(sequence))
                 .map(Place::decode)
-                .orElseThrow(() -> new IllegalStateException("answer " + sequence + " has no place"));
+                .orElseThrow(() ->
+                        new IllegalStateException("stored response " + sequence + " is missing from the expiry queue"));
     }
 }

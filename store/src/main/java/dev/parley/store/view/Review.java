@@ -87,7 +87,7 @@ public record Review(long id, String author, long atMillis, List<String> approve
             case 1 -> new Status.Open();
             case 2 -> new Status.Applied(in.i64());
             case 3 -> new Status.Rejected(in.text(), in.text());
-            default -> throw new Malformed("no status of a review has kind " + kind);
+            default -> throw new Malformed("unknown review status " + kind);
         };
     }
 }

@@ -78,7 +78,7 @@ public record Rollout(
                     return state;
                 }
             }
-            throw new Malformed("no roll-out has state " + code);
+            throw new Malformed("unknown roll-out state " + code);
         }
     }
 

@@ -154,7 +154,7 @@ final class ArchiveTest {
             assertFalse(damaged.where().isEmpty());
             if (at % 7 == 0) {
                 assertEquals(
-                        archive + " is damaged, " + damaged,
+                        archive + " failed verification: " + damaged,
                         assertThrows(StoreFailure.class, this::restore).getMessage());
                 assertEquals(before, files());
             }
@@ -190,7 +190,7 @@ final class ArchiveTest {
     void anArchiveWithSomethingBehindItsEndIsRefused() throws IOException {
         Files.write(archive, Arrays.copyOf(sound, sound.length + 1));
         assertEquals(
-                new Verdict.Damaged("the last line", "something follows the end"),
+                new Verdict.Damaged("the last line", "unexpected data follows the end of the archive"),
                 Archive.verify(ArchiveFile.plain(archive)));
     }
 
@@ -207,7 +207,7 @@ final class ArchiveTest {
         Files.write(archive, whole.getBytes(StandardCharsets.ISO_8859_1));
 
         assertEquals(
-                new Verdict.Damaged("MANIFEST", "it does not name the files that follow it"),
+                new Verdict.Damaged("MANIFEST", "the manifest does not match the files in the archive"),
                 Archive.verify(ArchiveFile.plain(archive)));
     }
 
@@ -238,7 +238,7 @@ final class ArchiveTest {
         assertEquals(
                 List.of(
                         new TableVerification.Damage("1.table", "pages [0] are damaged"),
-                        new TableVerification.Damage("1.values", "does not have the hash that MANIFEST names")),
+                        new TableVerification.Damage("1.values", "does not match the checksum in MANIFEST")),
                 TableVerification.of(source).damage());
 
         Files.delete(source.resolve("1.values"));

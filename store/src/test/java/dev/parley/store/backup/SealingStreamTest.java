@@ -70,12 +70,13 @@ class SealingStreamTest {
         int last = second + PIECE + SealedFormat.TAG_BYTES;
         for (int at : List.of(0, LINE / 2, LINE - 1)) {
             assertEquals(
-                    "the first line: it was changed, or is of a version that this program cannot read",
+                    "the first line: the header was modified, or has a format that this version of Parley cannot read",
                     damage(changed(file, at), KEY));
         }
-        assertEquals("bytes " + LINE + " to " + second + ": they were changed", damage(changed(file, second - 1), KEY));
-        assertEquals("bytes " + second + " to " + last + ": they were changed", damage(changed(file, second), KEY));
-        String end = ": they were changed, or the rest is missing";
+        assertEquals(
+                "bytes " + LINE + " to " + second + ": the data was modified", damage(changed(file, second - 1), KEY));
+        assertEquals("bytes " + second + " to " + last + ": the data was modified", damage(changed(file, second), KEY));
+        String end = ": the data was modified or truncated";
         assertEquals("bytes " + last + " to " + file.length + end, damage(changed(file, last), KEY));
         assertEquals("bytes " + second + " to " + last + end, damage(Arrays.copyOf(file, last), KEY));
         assertEquals("bytes " + LINE + " to " + LINE + end, damage(Arrays.copyOf(file, LINE), KEY));
@@ -90,8 +91,8 @@ class SealingStreamTest {
     @Test
     void aWrongKeyIsNamed() throws IOException {
         assertEquals(
-                "the key: it is not the one of this backup: the key file has " + key(9).fingerprint()
-                        + ", and the backup needs " + KEY.fingerprint(),
+                "the key: the key file contains the key " + key(9).fingerprint()
+                        + ", but the backup was encrypted with the key " + KEY.fingerprint(),
                 damage(sealed(new byte[10]), key(9)));
     }
 

@@ -115,8 +115,9 @@ final class LeaderTest {
         assertFalse(node.core.status().ready());
         assertEquals(4, node.core.status().appliedIndex());
         assertEquals(
-                "entry-of-newer-format: the cluster writes entries of level " + newer + ", this program reads up to "
-                        + EntryCodec.FORMAT_LEVEL + "; start the version here that the other nodes have",
+                "entry-of-newer-format: the cluster uses format level " + newer
+                        + ", but this version of Parley only reads up to level " + EntryCodec.FORMAT_LEVEL
+                        + "; upgrade this node to the version that the other nodes run",
                 node.core.status().problem());
     }
 

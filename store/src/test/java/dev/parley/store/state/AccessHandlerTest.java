@@ -306,7 +306,7 @@ final class AccessHandlerTest {
         assertEquals(Optional.empty(), Hooks.silence(script.map, "pager", script.revision()));
         role("ann", "watchers", "manage hook *");
         assertEquals(
-                Optional.of("The user bob lacks the right: read cluster."),
+                Optional.of("The user bob lacks the permission: read cluster."),
                 Hooks.silence(script.map, "pager", script.revision()));
         user("ann", "bob");
         Command delete = new HookCommand.DeleteHook("pager");

@@ -257,7 +257,7 @@ final class InstallTest {
             store.install(fetchAll(snapshot, incoming()), StateStore.Replaced.OUTDATED);
             assertThrows(DamagedTables.class, () -> has(view, "k1"));
         }
-        assertEquals(List.of(TARGET + " 1.values: the value at 0 is damaged"), told);
+        assertEquals(List.of(TARGET + " 1.values: the value at offset 0 is damaged"), told);
     }
 
     /** The new files have the names of the former ones. */

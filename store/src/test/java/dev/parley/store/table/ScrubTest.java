@@ -77,7 +77,7 @@ final class ScrubTest {
                     .orElseThrow();
             flip(table, 1_000, 3);
             assertEquals(
-                    List.of(new Damage(table, java.util.Optional.of(0), "the page's checksum does not fit")),
+                    List.of(new Damage(table, java.util.Optional.of(0), "the page's checksum does not match")),
                     scrub(store));
         }
     }

@@ -43,12 +43,12 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
             return new BackupDirectory(path, key, catalog);
         }
         if (needed.isEmpty()) {
-            throw new BackupRefusal("the backup is not encrypted; leave out --key-file");
+            throw new BackupRefusal("the backup is not encrypted; omit --key-file");
         }
         throw new BackupRefusal(
                 key.isEmpty()
                         ? "the backup is encrypted; give its key with --key-file"
-                        : "the backup needs the key " + needed.get() + ", and the key file has "
+                        : "the backup needs the key " + needed.get() + ", but the key file contains the key "
                                 + key.get().fingerprint());
     }
 
@@ -172,7 +172,7 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
                 contents.tables().log().equals(catalog.log())
                                 && contents.tables().position().applied().value() == full.index()
                         ? Optional.empty()
-                        : Optional.of(full.name() + " is another backup than the catalog lists");
+                        : Optional.of(full.name() + " is not the backup that the catalog lists");
         };
     }
 }

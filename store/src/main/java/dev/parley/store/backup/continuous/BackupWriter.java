@@ -65,12 +65,12 @@ public final class BackupWriter implements AutoCloseable {
             DurableDirectories.create(path);
         }
         if (!Files.isDirectory(path) || (!BackupDirectory.isAt(path) && !IGNORED.containsAll(names(path)))) {
-            throw new BackupRefusal("it is neither an empty directory nor a continuous backup");
+            throw new BackupRefusal("the directory is not empty and does not contain a continuous backup");
         }
         FileChannel lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (!tryLock(lock)) {
-                throw new BackupRefusal("another parley backup --follow is writing to it");
+                throw new BackupRefusal("another parley backup --follow is writing to the directory");
             }
             if (!BackupDirectory.isAt(path)) {
                 CatalogFile.write(path, BackupCatalog.empty(key.map(ArchiveKey::fingerprint)));
@@ -129,7 +129,7 @@ public final class BackupWriter implements AutoCloseable {
         requireSameLog(page.log());
         if (page.after() < catalog.lastIndex()) {
             throw new BackupRefusal("the backup has log entries up to " + catalog.lastIndex()
-                    + ", and the cluster only up to " + page.after() + "; begin a new directory");
+                    + ", but the cluster's log ends at " + page.after() + "; use a new directory");
         }
         boolean continues = !catalog.segments().isEmpty() && page.after() == catalog.lastIndex();
         if (page.entries().isEmpty()) {
@@ -185,7 +185,8 @@ public final class BackupWriter implements AutoCloseable {
      * @throws BackupRefusal if the archive is of another log
      */
     public synchronized FullPiece addFull(Archive.Contents contents) throws IOException {
-        UUID log = contents.tables().log().orElseThrow(() -> new BackupRefusal("the node follows no log yet"));
+        UUID log =
+                contents.tables().log().orElseThrow(() -> new BackupRefusal("the node has not joined a cluster yet"));
         requireSameLog(log);
         var position = contents.tables().position();
         var full = new FullPiece(
@@ -210,9 +211,8 @@ public final class BackupWriter implements AutoCloseable {
 
     private void requireSameLog(UUID log) {
         if (!catalog.log().orElse(log).equals(log)) {
-            throw new BackupRefusal(
-                    "it is the backup of another cluster, or of this one before a restore or a recovery;"
-                            + " begin a new directory");
+            throw new BackupRefusal("the directory contains a backup of another cluster, or of this cluster before a"
+                    + " restore or recovery; use a new directory");
         }
     }
 

@@ -136,8 +136,9 @@ public final class LogReplay {
                 }
                 OfflineTables.apply(applier, stored);
                 if (store.position().revision() != entry.revision()) {
-                    throw new StoreFailure("entry " + index + " led to revision " + entry.revision()
-                            + " in the cluster, and to " + store.position().revision() + " in the replay");
+                    throw new StoreFailure("entry " + index + " produced revision " + entry.revision()
+                            + " in the cluster, but revision "
+                            + store.position().revision() + " in the replay");
                 }
                 store.maintain(nanos.getAsLong());
                 if (end.isReachedBy(index, entry.revision())) {

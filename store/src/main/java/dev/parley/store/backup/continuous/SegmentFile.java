@@ -64,7 +64,7 @@ final class SegmentFile {
                     throw new BackupRefusal(segment.name() + " is damaged in the frame at byte " + offset);
                 }
                 if (!page.get().log().equals(log) || page.get().after() != index) {
-                    throw new BackupRefusal(segment.name() + " holds other entries than the catalog lists");
+                    throw new BackupRefusal(segment.name() + " does not contain the entries that the catalog lists");
                 }
                 if (!reader.test(page.get())) {
                     return false;

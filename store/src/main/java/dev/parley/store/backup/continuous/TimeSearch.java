@@ -112,7 +112,7 @@ final class TimeSearch {
         if (possibleRevision > cut.revision()) {
             throw new BackupRefusal("the clocks disagree about " + wanted + ", which may be any revision from "
                     + cut.revision() + " to " + possibleRevision
-                    + "; choose one with --to-revision, the highest to lose no write");
+                    + "; choose one with --to-revision (the highest loses no writes)");
         }
         return cut.index();
     }

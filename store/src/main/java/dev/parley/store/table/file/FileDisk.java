@@ -149,7 +149,7 @@ public final class FileDisk implements Disk {
         try {
             return room.getUsableSpace();
         } catch (IOException e) {
-            throw failure("look at the room of", ".", e);
+            throw failure("check the free space of", ".", e);
         }
     }
 

@@ -70,13 +70,13 @@ public final class Table implements Layer {
     private static Table open(Disk disk, TableInfo info, MappedFile file) {
         expect(info.file(), "size", info.sizeBytes(), file.sizeBytes());
         TableFooter footer = TableFooter.of(file);
-        expect(info.file(), "count of entries", info.entries(), footer.entries());
-        expect(info.file(), "size of values", info.valuesBytes(), footer.valuesBytes());
+        expect(info.file(), "the entry count", info.entries(), footer.entries());
+        expect(info.file(), "the size of the values", info.valuesBytes(), footer.valuesBytes());
         CheckedVolume volume = new CheckedVolume(file, footer.pageCrcs(file));
         KeySerializer keys = new KeySerializer();
         SortedTableMap<byte[], Object> entries = SortedTableMap.open(volume, keys, new NodeSerializer.Values());
         volume.opened();
-        expect(info.file(), "checksum of first keys", footer.firstKeysCrc(), keys.crcOfFirstKeys());
+        expect(info.file(), "the checksum of the first keys", footer.firstKeysCrc(), keys.crcOfFirstKeys());
         BloomFilter filter = new BloomFilter(file, footer.filterOffset(), footer.filterWords());
         Map.Entry<byte[], Object> last = entries.lowerEntry(new byte[] {EncodedKeys.REVISION});
         byte[] lastVersion = last == null ? new byte[0] : last.getKey();
@@ -221,7 +221,8 @@ public final class Table implements Layer {
         CRC32C crc = new CRC32C();
         crc.update(content);
         if ((int) crc.getValue() != stored.spilledCrc()) {
-            throw new StoreFailure(info.valuesFile() + ": the value at " + stored.spilledOffset() + " is damaged");
+            throw new StoreFailure(
+                    info.valuesFile() + ": the value at offset " + stored.spilledOffset() + " is damaged");
         }
         return content;
     }

@@ -65,14 +65,14 @@ public record TableFooter(
     /** Of a table file. @throws StoreFailure when it does not verify */
     public static TableFooter of(MappedFile file) {
         if (file.sizeBytes() < BYTES) {
-            throw new StoreFailure(file.name() + " is too short for a table: " + file.sizeBytes() + " bytes");
+            throw new StoreFailure(file.name() + " is too short to be a table: " + file.sizeBytes() + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(file.copy(file.sizeBytes() - BYTES, BYTES));
         if (in.getInt(BYTES - Integer.BYTES) != crc(in.array())) {
             throw new StoreFailure(file.name() + ": the footer is damaged");
         }
         if (in.getLong() != MAGIC) {
-            throw new UnknownFormat(file.name() + " is of a version that this one cannot read");
+            throw new UnknownFormat(file.name() + " has a format that this version of Parley cannot read");
         }
         TableFooter footer = new TableFooter(
                 in.getInt(),
@@ -85,15 +85,15 @@ public record TableFooter(
                 in.getLong(),
                 in.getLong());
         if (footer.pages < 0 || footer.filterWords < 0) {
-            throw new StoreFailure(file.name() + ": the footer counts " + footer.pages + " pages and "
-                    + footer.filterWords + " words of the filter");
+            throw new StoreFailure(file.name() + ": the footer has invalid sizes: " + footer.pages + " pages and "
+                    + footer.filterWords + " Bloom filter words");
         }
         if (footer.offset() + BYTES != file.sizeBytes()) {
             throw new StoreFailure(
                     file.name() + " is " + file.sizeBytes() + " bytes long, expected " + (footer.offset() + BYTES));
         }
         if (file.crc32c(footer.filterOffset(), footer.indexBytes()) != footer.indexCrc) {
-            throw new StoreFailure(file.name() + ": the filter or the checksums are damaged");
+            throw new StoreFailure(file.name() + ": the Bloom filter or the page checksums are damaged");
         }
         return footer;
     }

@@ -75,7 +75,7 @@ public final class TableWriter implements AutoCloseable {
 
     private void store(byte[] key, byte kind, ByteBuffer source, int from, int length) {
         if (Arrays.compareUnsigned(lastKey, key) >= 0) {
-            throw new IllegalArgumentException("the keys of a table must ascend");
+            throw new IllegalArgumentException("the keys of a table must be in ascending order");
         }
         pages.add(key, kind, source, from, length);
         switch (key[0]) {
