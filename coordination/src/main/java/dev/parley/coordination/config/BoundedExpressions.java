@@ -25,7 +25,8 @@ final class BoundedExpressions implements RegularExpressionFactory {
             return Pattern.compile(EcmaExpression.translated(expression).orElse(expression));
         } catch (PatternSyntaxException broken) {
             throw new IllegalArgumentException(
-                    "the pattern " + expression + " is no regular expression: " + broken.getDescription(), broken);
+                    "the pattern " + expression + " is not a valid regular expression: " + broken.getDescription(),
+                    broken);
         }
     }
 
@@ -41,7 +42,7 @@ final class BoundedExpressions implements RegularExpressionFactory {
         @Override
         public char charAt(int index) {
             if (++looks > LOOKS_MAX) {
-                throw new IllegalStateException("a pattern looks at more than " + LOOKS_MAX + " characters");
+                throw new IllegalStateException("matching a pattern took more than " + LOOKS_MAX + " steps");
             }
             return text.charAt(index);
         }

@@ -149,7 +149,7 @@ public final class ConfigChecker {
         for (ConfigValidator validator : validators) {
             reason(validator, value.path(), value.json())
                     .map(rule -> value.hasSecrets()
-                            ? "Validator " + validator.getClass().getName() + " rejects the sealed value."
+                            ? "Validator " + validator.getClass().getName() + " rejected the sealed value."
                             : rule)
                     .ifPresent(rule -> faults.add(new Fault(value.path(), rule)));
         }
@@ -223,7 +223,7 @@ public final class ConfigChecker {
             return (value.isSealed() ? SealedViolations.decidable(violations) : violations)
                     .stream()
                             .map(broken -> value.hasSecrets()
-                                    ? "The sealed value breaks the schema's rule " + broken.getType() + " at "
+                                    ? "The sealed value violates the schema rule " + broken.getType() + " at "
                                             + broken.getInstanceLocation() + "."
                                     : broken.getMessage())
                             .map(rule -> new Fault(path, rule))
@@ -232,8 +232,10 @@ public final class ConfigChecker {
             String why = value.hasSecrets() ? " on the sealed value" : ": " + reason(unusable);
             return List.of(new Fault(path, "The schema cannot be used" + why + "."));
         } catch (StackOverflowError tooDeep) {
-            return List.of(
-                    new Fault(path, "The value is too long or too deep for a pattern or a reference of the schema."));
+            return List.of(new Fault(
+                    path,
+                    "The value is too long or too deeply nested to check against a pattern or reference"
+                            + " in the schema."));
         }
     }
 
@@ -263,7 +265,7 @@ public final class ConfigChecker {
         } catch (RuntimeException | JsonProcessingException unusable) {
             return Optional.of(reason(unusable));
         } catch (StackOverflowError tooDeep) {
-            return Optional.of("it is nested too deeply");
+            return Optional.of("the schema is nested too deeply");
         }
     }
 

@@ -79,7 +79,7 @@ public final class ConfigVoter implements AutoCloseable {
             try {
                 look();
             } catch (Throwable fault) { // a node that cannot vote holds up every change
-                LOG.atError().setCause(fault).log("proposals could not be judged");
+                LOG.atError().setCause(fault).log("could not validate the pending configuration proposals");
                 LockSupport.parkNanos(this, LOOK_EVERY.toNanos());
             }
         }

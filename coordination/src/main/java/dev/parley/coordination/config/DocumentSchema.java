@@ -72,7 +72,9 @@ public final class DocumentSchema {
             return List.of(new Violation(List.of(), "the schema cannot be used: " + unusable.getMessage()));
         } catch (StackOverflowError tooDeep) {
             return List.of(new Violation(
-                    List.of(), "a value is too long or too deep for a pattern or a reference of the schema"));
+                    List.of(),
+                    "a value is too long or too deeply nested to check against a pattern or reference"
+                            + " in the schema"));
         }
     }
 

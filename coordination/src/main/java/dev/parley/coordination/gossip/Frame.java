@@ -36,7 +36,7 @@ sealed interface Frame {
             case 2 -> new Ping(in.i64());
             case 3 -> new Pong(in.i64());
             case 4 -> new Letter(in.u8(), in.rest());
-            default -> throw new Malformed("no frame begins so");
+            default -> throw new Malformed("unknown gossip frame type");
         };
     }
 }

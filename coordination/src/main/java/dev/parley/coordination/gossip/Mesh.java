@@ -56,7 +56,7 @@ public final class Mesh implements AutoCloseable {
     /** @param service its number on the wire, 0 to 255 */
     public void register(int service, PeerService handler) {
         if (services.putIfAbsent(service, handler) != null) {
-            throw new IllegalArgumentException("service " + service + " is registered already");
+            throw new IllegalArgumentException("service " + service + " is already registered");
         }
     }
 
@@ -166,7 +166,7 @@ public final class Mesh implements AutoCloseable {
 
     private boolean offer(String node, Priority priority, byte[] message) {
         if (message.length > LinkType.MESSAGE_BYTES_MAX) {
-            throw new IllegalArgumentException("a message of " + message.length + " bytes");
+            throw new IllegalArgumentException("a gossip message of " + message.length + " bytes is too large");
         }
         Map<LinkType, PeerLink> lanes = links.get(node);
         return lanes != null && lanes.get(priority.lane()).offer(priority, message);
@@ -198,7 +198,7 @@ public final class Mesh implements AutoCloseable {
         for (Change change : changes) {
             LOG.atInfo()
                     .addKeyValue("peer", change.node())
-                    .log(change.reachable() ? "a peer answers" : "a peer does not answer");
+                    .log(change.reachable() ? "a peer is reachable" : "a peer is unreachable");
             Map<LinkType, PeerLink> lanes = links.get(change.node());
             if (!change.reachable() && lanes != null) {
                 lanes.values().forEach(PeerLink::reset); // what hangs may hang for minutes
@@ -260,11 +260,11 @@ public final class Mesh implements AutoCloseable {
             switch (Frame.decode(message)) {
                 case Frame.Hello(String cluster, PeerIdentity peer) -> greet(cluster, peer);
                 case Frame.Ping(long sequence) -> reply.send(new Frame.Pong(sequence).encode());
-                case Frame.Pong pong -> throw new Malformed("an answer nobody asked for");
+                case Frame.Pong pong -> throw new Malformed("received an unsolicited response");
                 case Frame.Letter(int service, Bytes content) -> {
                     PeerService handler = services.get(service);
                     if (!greeted) {
-                        throw new Malformed("a letter before the hello");
+                        throw new Malformed("received a message before the handshake");
                     }
                     if (handler != null) { // a later version may have services we do not know
                         handler.received(from, content);
@@ -277,7 +277,7 @@ public final class Mesh implements AutoCloseable {
             if (greeted
                     || !cluster.equals(config.cluster())
                     || peer.node().equals(config.self().node())) {
-                throw new Malformed("a hello that is not for this node");
+                throw new Malformed("received a handshake that is not intended for this node");
             }
             from = peer;
             greeted = true;

@@ -111,7 +111,7 @@ final class PeerLink implements AutoCloseable {
                     .addKeyValue("peer", peer.node())
                     .addKeyValue("lane", lane.text())
                     .addKeyValue("reason", why)
-                    .log("a link to a peer is down");
+                    .log("the connection to a peer is down");
         }
     }
 
@@ -123,7 +123,8 @@ final class PeerLink implements AutoCloseable {
             wire.send(hello.encode());
             PeerIdentity identity = greeted(now.theirs);
             if (!identity.node().equals(peer.node())) {
-                throw new Transport.LinkFailure("another node, " + identity.node() + ", answers there");
+                throw new Transport.LinkFailure(
+                        "a different node, " + identity.node() + ", responded at the peer's address");
             }
             backoff.succeeded();
             told = false;
@@ -141,7 +142,7 @@ final class PeerLink implements AutoCloseable {
         try {
             return theirs.get(HELLO_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException silent) {
-            throw new Transport.LinkFailure("no hello");
+            throw new Transport.LinkFailure("the peer did not complete the handshake");
         }
     }
 
@@ -156,13 +157,13 @@ final class PeerLink implements AutoCloseable {
             switch (Frame.decode(message)) {
                 case Frame.Hello(String cluster, PeerIdentity identity) -> {
                     if (!cluster.equals(hello.cluster())) {
-                        throw new Malformed("a hello from another cluster");
+                        throw new Malformed("received a handshake from another cluster");
                     }
                     theirs.complete(identity);
                 }
                 case Frame.Pong(long sequence) -> owner.answered(peer.node(), lane);
-                case Frame.Ping ping -> throw new Malformed("a ping in place of an answer");
-                case Frame.Letter letter -> throw new Malformed("a letter in place of an answer");
+                case Frame.Ping ping -> throw new Malformed("expected a response, but received a ping");
+                case Frame.Letter letter -> throw new Malformed("expected a response, but received a gossip message");
             }
         }
 

@@ -69,7 +69,7 @@ public final class LoopSupervisor implements AutoCloseable {
                 loop.run();
                 return;
             } catch (Throwable crash) {
-                LOG.atError().addKeyValue("subsystem", name).setCause(crash).log("a part of the node crashed");
+                LOG.atError().addKeyValue("subsystem", name).setCause(crash).log("a subsystem crashed");
                 crashed(new Crash(name, String.valueOf(crash)));
                 switch (restarts.ended(new InstanceExit.Failed(String.valueOf(crash)), nanos.getAsLong())) {
                     case Restarts.Next.Again(Duration pause, Restarts then) -> {
@@ -79,12 +79,14 @@ public final class LoopSupervisor implements AutoCloseable {
                         }
                         begins(name);
                     }
-                    case Restarts.Next.Finished finished -> throw new IllegalStateException("it is permanent");
+                    case Restarts.Next.Finished finished ->
+                        throw new IllegalStateException("a permanent subsystem must not finish");
                     case Restarts.Next.Failed(String reason) -> {
                         LOG.atError()
                                 .addKeyValue("subsystem", name)
                                 .addKeyValue("reason", reason)
-                                .log("a part of the node stays down; the others go on");
+                                .log("a subsystem crashed too often and will not be restarted; the other"
+                                        + " subsystems keep running");
                         return;
                     }
                 }

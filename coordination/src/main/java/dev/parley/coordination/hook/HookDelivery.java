@@ -219,13 +219,18 @@ public final class HookDelivery implements AutoCloseable {
 
     private Optional<String> send(Message message, HookTarget target) {
         if (!parts.allowed().test(target)) {
-            LOG.atWarn().addKeyValue("hook", message.hook()).log("this node may not send to the hook's host");
+            LOG.atWarn()
+                    .addKeyValue("hook", message.hook())
+                    .log("hooks.hosts does not allow this node to call the hook's host");
             return Optional.of("the setting hooks.hosts does not allow " + target);
         }
         try {
             return parts.post().send(message);
         } catch (RuntimeException failure) {
-            LOG.atWarn().addKeyValue("hook", message.hook()).setCause(failure).log("a hook could not be told");
+            LOG.atWarn()
+                    .addKeyValue("hook", message.hook())
+                    .setCause(failure)
+                    .log("could not deliver an event to a hook");
             return Optional.of("the call failed unexpectedly; see the node's log");
         }
     }
@@ -270,7 +275,7 @@ public final class HookDelivery implements AutoCloseable {
             LOG.atInfo()
                     .addKeyValue("event", change.now().event())
                     .addKeyValue("target", change.target())
-                    .log("the breaker of a hook's target changed");
+                    .log("the circuit breaker for a hook's target changed state");
         }
     }
 

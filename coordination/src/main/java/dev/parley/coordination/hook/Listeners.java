@@ -41,7 +41,7 @@ public final class Listeners implements AutoCloseable {
 
     private void start(EventListener listener) {
         String name = listener.getClass().getName();
-        LOG.atInfo().addKeyValue("listener", name).log("an event listener is installed");
+        LOG.atInfo().addKeyValue("listener", name).log("installed an event listener");
         threads.add(Thread.ofPlatform().daemon().name("listener-" + name).start(() -> tell(listener)));
     }
 
@@ -67,7 +67,7 @@ public final class Listeners implements AutoCloseable {
                     .addKeyValue("listener", listener.getClass().getName())
                     .addKeyValue("event_id", event.id())
                     .setCause(failure)
-                    .log("an event listener failed; it is told of the next event");
+                    .log("an event listener failed; it will still receive the next event");
         }
     }
 

@@ -53,10 +53,10 @@ public record AddressRule(
     public Optional<String> refusal(InetAddress address, int port) {
         InetAddress meant = inner(address);
         if (isOfCloud(meant)) {
-            return Optional.of("is link-local or the address of a cloud's metadata, which a node never calls");
+            return Optional.of("is a link-local or cloud metadata address, which nodes never call");
         }
         if (members.stream().anyMatch(member -> member.getPort() == port && isSame(member.getAddress(), meant))) {
-            return Optional.of("is a port of a node of this cluster, which a node never calls");
+            return Optional.of("is the address of a node in this cluster, which hooks and processes may not call");
         }
         if (strict && isInternal(meant) && networks.stream().noneMatch(network -> network.contains(meant))) {
             return Optional.of("is in a private network that hooks.networks does not list");

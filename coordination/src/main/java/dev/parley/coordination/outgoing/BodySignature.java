@@ -19,7 +19,7 @@ public record BodySignature(String key) {
             mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), ALGORITHM));
             return "sha256=" + HexFormat.of().formatHex(mac.doFinal(body));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this Java has no " + ALGORITHM, impossible);
+            throw new IllegalStateException("this Java runtime does not support " + ALGORITHM, impossible);
         }
     }
 

@@ -49,9 +49,9 @@ final class BoundedAnswerReader implements Response.Listener {
         answer.completeExceptionally(
                 switch (failure) {
                     case EOFException ended ->
-                        new EOFException("the connection was closed before the end of the answer");
+                        new EOFException("the connection was closed before the end of the response");
                     case IOException other -> other;
-                    default -> new IOException("the answer is not valid HTTP/1.1", failure);
+                    default -> new IOException("the response is not valid HTTP/1.1", failure);
                 });
     }
 

@@ -114,6 +114,6 @@ public final class LineBuffer {
                 next.atMillis(),
                 "parley",
                 (missing == 1 ? "1 line is" : missing + " lines are")
-                        + " missing here, because the output came too fast");
+                        + " missing here because the process wrote output too quickly");
     }
 }

@@ -63,7 +63,7 @@ public final class Placer implements AutoCloseable {
                 look();
             } catch (RuntimeException fault) {
                 looked = Optional.empty();
-                LOG.atError().setCause(fault).log("processes could not be placed; tried again");
+                LOG.atError().setCause(fault).log("could not assign processes to nodes; retrying");
                 LockSupport.parkNanos(this, LOOK_EVERY.toNanos());
             }
         }

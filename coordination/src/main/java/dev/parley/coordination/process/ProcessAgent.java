@@ -118,7 +118,7 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
             try {
                 look(host.orElseThrow());
             } catch (RuntimeException fault) {
-                LOG.atError().setCause(fault).log("a look at the processes failed; the next one follows");
+                LOG.atError().setCause(fault).log("could not reconcile the processes on this node; retrying");
                 LockSupport.parkNanos(this, LOOK_EVERY.toNanos());
             }
         }
@@ -266,7 +266,8 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
             if (lifeline.isOver(now) && !runs.held().isEmpty()) {
                 LOG.atWarn()
                         .addKeyValue("instances", runs.held().size())
-                        .log("the cluster does not answer: everything stops before another node takes over");
+                        .log("lost contact with the cluster; stopping all processes before another node"
+                                + " takes them over");
                 lifeline.stopped(now);
                 List<Held> left = runs.stopAll(Duration.ofNanos(lifeline.leftNanos(now)));
                 lifeline.stopped(nanos.getAsLong());

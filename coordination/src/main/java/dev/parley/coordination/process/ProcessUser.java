@@ -52,7 +52,7 @@ final class ProcessUser {
     String why(String missing) {
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
-            return "the right is missing: " + missing;
+            return "the process lacks the permission: " + missing;
         }
         try (StateView view = newest.get()) {
             return why(view, missing);
@@ -62,12 +62,12 @@ final class ProcessUser {
     private String why(StateView view, String missing) {
         String user = name(view);
         if (user.isEmpty()) {
-            return "the process belongs to no user, so it lacks the right: " + missing
-                    + "; register it again to have it act as you";
+            return "the process has no owner, so it lacks the permission: " + missing
+                    + "; register it again to run it with your permissions";
         }
         return Access.user(view, user, view.position().revision()).isPresent()
-                ? "the process acts as the user " + user + ", who lacks the right: " + missing
+                ? "the process acts as the user " + user + ", who lacks the permission: " + missing
                 : "the process acts as the user " + Ownership.nameOf(user)
-                        + ", who was deleted; register it again to have it act as you";
+                        + ", who was deleted; register it again to run it with your permissions";
     }
 }

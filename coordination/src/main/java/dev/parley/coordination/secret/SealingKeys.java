@@ -63,7 +63,7 @@ public final class SealingKeys {
             keys.put(Hashing.sha256().hashBytes(key).toString().substring(0, ID_DIGITS), new SecretKeySpec(key, "AES"));
         }
         if (keys.isEmpty()) {
-            throw new SealingFailure("The file has no key.");
+            throw new SealingFailure("The file contains no key.");
         }
         return new SealingKeys(keys);
     }
@@ -114,11 +114,12 @@ public final class SealingKeys {
     public Bytes open(String path, Bytes json) {
         String layer = SealedText.layerOf(path)
                 .orElseThrow(() -> new SealingFailure(
-                        "A sealed value must be stored in a layer, below <application>/<profile>/."));
+                        "A sealed value must be stored in a layer, under <application>/<profile>/."));
         return SealedText.replace(json, text -> {
             String secret = openText(layer, text);
             if (SealedText.isSealed(secret)) {
-                throw new SealingFailure("The secret contains another sealed text. Seal the plain text instead.");
+                throw new SealingFailure(
+                        "The secret contains a value that is already sealed. Seal the plain text instead.");
             }
             return secret;
         });
@@ -160,7 +161,8 @@ public final class SealingKeys {
         Matcher parts = SEALED.matcher(text);
         if (parts.find() && !parts.matches()) {
             throw new SealingFailure(
-                    "A sealed text must be the whole string. Seal the complete value, such as the whole URL.");
+                    "A sealed value cannot be part of a longer string. Seal the complete value, such as"
+                            + " the whole URL.");
         }
         if (!parts.matches() || parts.group(2).length() % 4 == 1) {
             throw damaged(layer);
@@ -188,7 +190,7 @@ public final class SealingKeys {
     }
 
     private static SealingFailure damaged(String layer) {
-        return new SealingFailure("The sealed text is damaged, or was sealed for another layer than " + layer + ".");
+        return new SealingFailure("The sealed value is damaged, or was sealed for a layer other than " + layer + ".");
     }
 
     private static Cipher cipher(int mode, SecretKey key, byte[] nonce, String layer) throws GeneralSecurityException {

@@ -73,7 +73,7 @@ public final class CertificateChecks {
         }
         if (!isForServer(certificate)) {
             throw new GeneralSecurityException(
-                    file + " lacks the extended key usage serverAuth, so it is a certificate for a client");
+                    file + " lacks the extended key usage serverAuth, so it can only be used as a client certificate");
         }
     }
 
@@ -182,7 +182,7 @@ public final class CertificateChecks {
 
     private static String omits(Path file, X509Certificate certificate, String host) {
         List<String> named = Certificates.hosts(certificate);
-        return file + " does not name " + host + ", at which this node is reached"
-                + (named.isEmpty() ? "" : "; it names " + String.join(", ", named));
+        return file + " is not valid for this node's address " + host
+                + (named.isEmpty() ? "" : "; it is valid for " + String.join(", ", named));
     }
 }

@@ -55,7 +55,7 @@ public record CredentialFiles(Path certificate, Path key, Optional<Path> passwor
         X509Certificate leaf = matching.stream()
                 .max(Certificates.byUsefulness(now))
                 .orElseThrow(() -> new GeneralSecurityException(
-                        key + " has a key that does not belong to any certificate in " + certificate));
+                        key + " contains a key that does not match any certificate in " + certificate));
         return new Content(new Credentials(privateKey, Certificates.chain(leaf, all, authorities, now)), all);
     }
 

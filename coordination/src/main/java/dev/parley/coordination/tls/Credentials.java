@@ -46,7 +46,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
             try {
                 text.append(Pem.block(CERTIFICATE, certificate.getEncoded()));
             } catch (GeneralSecurityException impossible) {
-                throw new IllegalStateException("a certificate that was read cannot be written", impossible);
+                throw new IllegalStateException("cannot encode a loaded certificate", impossible);
             }
         }
         return text.toString();

@@ -73,8 +73,8 @@ final class PrivateKeys {
 
     static String passwordProblem(Optional<String> password) {
         return password.isEmpty()
-                ? "is encrypted; name a file with its password in tls.key-password-file for a node,"
-                        + " or in PARLEY_CERTIFICATE_PASSWORD_FILE for a client"
+                ? "is encrypted; specify its password file with tls.key-password-file for a node, or with"
+                        + " PARLEY_CERTIFICATE_PASSWORD_FILE for a client"
                 : "cannot be decrypted: the password is wrong, or the file is damaged";
     }
 

@@ -44,7 +44,7 @@ final class Stores {
             holding("self", credentials).store(out, NO_PASSWORD);
             return out.toByteArray();
         } catch (GeneralSecurityException | IOException impossible) {
-            throw new IllegalStateException("a key that was read cannot be written", impossible);
+            throw new IllegalStateException("cannot encode a loaded private key", impossible);
         }
     }
 

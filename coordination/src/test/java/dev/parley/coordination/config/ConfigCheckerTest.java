@@ -89,7 +89,7 @@ final class ConfigCheckerTest {
         List<String> rules = assertTimeoutPreemptively(
                 Duration.ofSeconds(30), () -> rulesOfPattern("a.*a.*a.*b", "a".repeat(10_000)));
         assertEquals(1, rules.size());
-        assertTrue(rules.getFirst().contains("a pattern looks at more than"), rules::toString);
+        assertTrue(rules.getFirst().contains("matching a pattern took more than"), rules::toString);
     }
 
     @Test

@@ -147,7 +147,7 @@ final class EcmaExpressionTest {
     void whatIsNoExpressionIsRefusedWithItsText() {
         String message = assertThrows(IllegalArgumentException.class, () -> BoundedExpressions.compiled("^(a"))
                 .getMessage();
-        assertEquals("the pattern ^(a is no regular expression: Unclosed group", message);
+        assertEquals("the pattern ^(a is not a valid regular expression: Unclosed group", message);
     }
 
     @ParameterizedTest

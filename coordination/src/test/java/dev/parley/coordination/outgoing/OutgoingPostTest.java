@@ -117,7 +117,7 @@ class OutgoingPostTest {
             }
             rule.set(except(Set.of(new InetSocketAddress(server.getInetAddress(), server.getLocalPort()))));
             IOException refused = assertThrows(IOException.class, () -> send(post, server, "/", 9));
-            assertTrue(String.valueOf(refused.getMessage()).contains("node of this cluster"), refused::toString);
+            assertTrue(String.valueOf(refused.getMessage()).contains("node in this cluster"), refused::toString);
         }
     }
 
@@ -188,7 +188,7 @@ class OutgoingPostTest {
             URI url = URI.create("http://localhost:" + server.getLocalPort());
             IOException refused =
                     assertThrows(IOException.class, () -> post(rule).send(url, "hook", Map.of(), new byte[0], LONG));
-            assertTrue(String.valueOf(refused.getMessage()).contains("node of this cluster"), refused::toString);
+            assertTrue(String.valueOf(refused.getMessage()).contains("node in this cluster"), refused::toString);
             server.setSoTimeout(1);
             assertThrows(SocketTimeoutException.class, server::accept);
         }

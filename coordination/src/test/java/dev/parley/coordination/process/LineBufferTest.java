@@ -15,7 +15,7 @@ class LineBufferTest {
     }
 
     private static LogLine gap(long number, String what) {
-        return new LogLine(number, 42, "parley", what + " missing here, because the output came too fast");
+        return new LogLine(number, 42, "parley", what + " missing here because the process wrote output too quickly");
     }
 
     @Test

@@ -203,14 +203,14 @@ final class ProcessAgentTest {
         submit(new AccessCommand.SetMode(Access.Mode.ENFORCE.ordinal()));
         await(() -> host.running.containsKey("p"));
         Effects effects = host.running.get("p");
-        assertTrue(refusal(effects).startsWith("the process belongs to no user"));
+        assertTrue(refusal(effects).startsWith("the process has no owner"));
 
         submitBy("bob", REGISTER);
         assertInstanceOf(Effect.Done.class, write(effects));
         assertThrows(Effects.Unavailable.class, () -> effects.read(Area.KEYS, "k"));
         submitBy("ann", REGISTER);
         submitBy("ann", new AccessCommand.PutUser("bob", List.of("idle"), ""));
-        assertEquals("the process acts as the user bob, who lacks the right: write key k", refusal(effects));
+        assertEquals("the process acts as the user bob, who lacks the permission: write key k", refusal(effects));
         submitBy("ann", new AccessCommand.DeleteUser("bob"));
         assertTrue(refusal(effects).startsWith("the process acts as the user bob, who was deleted"));
         submitBy("ann", new AccessCommand.PutUser("bob", List.of("worker"), ""));

@@ -97,9 +97,9 @@ final class NodeTlsTest {
     void aRenewalThatOthersWouldRejectIsRefused() throws Exception {
         NodeTls tls = open();
         writeNode(renewed(Usage.NODE, 200, "n2.example.org", "fd00::1"), middle);
-        assertRefused("does not name " + HOST, () -> tls.reload(NOW));
+        assertRefused("is not valid for this node's address " + HOST, () -> tls.reload(NOW));
         writeNode(renewed(Usage.NODE, 200, HOST), middle);
-        assertRefused("does not name [fd00:0::1]", () -> tls.reload(NOW));
+        assertRefused("is not valid for this node's address [fd00:0::1]", () -> tls.reload(NOW));
         writeNode(renewed(Usage.NODE, 200, "*.example.org", "fd00::1"), middle);
         write("nodes-ca.pem", root.sign("root", root.keys(), Usage.AUTHORITY, -1));
         assertRefused("CN=root, which expired", () -> tls.reload(NOW));
@@ -116,7 +116,10 @@ final class NodeTlsTest {
         NodeTls tls = open();
         String warnings =
                 CertificateChecks.warnings(files, tls.certificates(), HOST, NOW).toString();
-        assertTrue(warnings.contains("does not name " + HOST) && warnings.contains("alternative name"), warnings);
+        assertTrue(
+                warnings.contains("is not valid for this node's address " + HOST)
+                        && warnings.contains("alternative name"),
+                warnings);
 
         writeNode(renewed(Usage.NODE, 200), middle);
         assertTrue(tls.reload(NOW));
@@ -136,7 +139,7 @@ final class NodeTlsTest {
         NodeTls tls = open();
 
         authority.issue("www", Usage.SERVER, 90, "shop.example.org").writeWithKey(file);
-        assertRefused("does not name www.example.org", () -> tls.reload(NOW));
+        assertRefused("is not valid for this node's address www.example.org", () -> tls.reload(NOW));
         authority.issue("www", Usage.SERVER, 90, "*.example.org").writeWithKey(file);
         assertTrue(tls.reload(NOW));
     }

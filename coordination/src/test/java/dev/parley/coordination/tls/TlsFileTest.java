@@ -88,7 +88,7 @@ final class TlsFileTest {
         assertRefused("ec.crt has no private key, only CERTIFICATE", () -> sample("ec.crt", PASSWORD)
                 .key());
         assertRefused(
-                "rsa-pkcs1.key has a key that does not belong to any certificate",
+                "rsa-pkcs1.key contains a key that does not match any certificate",
                 () -> new CredentialFiles(copy("ec.crt"), copy("rsa-pkcs1.key"), Optional.empty()).read(Instant.now()));
         String two = TlsSamples.text("ec-sec1.key") + TlsSamples.text("rsa-pkcs1.key");
         assertRefused("several private keys", () -> TlsFile.parse("f", two.getBytes(UTF_8), PASSWORD)

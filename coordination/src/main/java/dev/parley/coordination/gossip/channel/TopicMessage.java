@@ -55,7 +55,7 @@ sealed interface TopicMessage {
                 }
                 yield new Newest(positions);
             }
-            default -> throw new Malformed("no message about channels begins so");
+            default -> throw new Malformed("unknown channel message type");
         };
     }
 

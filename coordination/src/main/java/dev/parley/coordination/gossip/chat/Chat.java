@@ -128,7 +128,7 @@ public final class Chat implements AutoCloseable {
         }
         Optional<Pending> posted = write(place.get(), room, user, text, origin);
         if (posted.isEmpty()) {
-            return new Result.Refused("too many messages wait to be written");
+            return new Result.Refused("too many messages are waiting to be written");
         }
         int disks = posted.get().await(() -> wanted(acks), timeout, nanos);
         links.expectNoMore(posted.get());

@@ -101,7 +101,7 @@ sealed interface ChatGossip {
                 boolean more = in.flag();
                 yield new Missing(in.list(content.size(), () -> ChatMessage.read(in)), more);
             }
-            default -> throw new Malformed("no message about chat begins so");
+            default -> throw new Malformed("unknown chat message type");
         };
     }
 }

@@ -200,7 +200,7 @@ final class ChatReplication implements PeerService {
         }
         if (!own || !isHeld(message)) { // our own come back from who was told a moment too early what we have
             LOG.warn(
-                    "event=chat_message_refused id={} reason=\"it cannot be\"",
+                    "event=chat_message_refused id={} reason=\"invalid content, origin or timestamp\"",
                     message.id().text());
         }
         return false;

@@ -83,7 +83,7 @@ final class HistoryWriter implements AutoCloseable {
             if (!closed.get() || !FullDiskWait.isDiskFull(failure)) {
                 LOG.atError()
                         .setCause(failure)
-                        .log("the chat journal could not be written; no message is taken any more");
+                        .log("could not write the chat journal; this node no longer accepts chat messages");
             }
         } finally {
             if (closed.get()) {

@@ -57,7 +57,7 @@ sealed interface GroupMessage {
             case 3 -> new Newest(in.i64());
             case 4 -> new Ask();
             case 5 -> new Broadcast(in.text(), in.longBytes(content.size()));
-            default -> throw new Malformed("no message about groups begins so");
+            default -> throw new Malformed("unknown group message type");
         };
     }
 }

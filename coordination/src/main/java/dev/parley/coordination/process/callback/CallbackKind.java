@@ -81,11 +81,11 @@ public final class CallbackKind implements Kind {
 
     private static long lease(Reply reply) {
         return switch (reply) {
-            case Reply.Nothing(String why) -> throw new StartFault("the service did not answer: " + why);
+            case Reply.Nothing(String why) -> throw new StartFault("the service did not respond: " + why);
             case Reply.Answered answer ->
                 Message.lease(answer)
-                        .orElseThrow(() -> new StartFault("the service answered " + answer.status()
-                                + (answer.isGood() ? " without a lease" : "")));
+                        .orElseThrow(() -> new StartFault("the service responded with status " + answer.status()
+                                + (answer.isGood() ? " but returned no lease" : "")));
         };
     }
 
@@ -104,7 +104,7 @@ public final class CallbackKind implements Kind {
         long until = nanos.getAsLong() + atMost.toNanos();
         while (!leaseLives.test(lease)) {
             if (nanos.getAsLong() - until >= 0 || !Pauses.pause(LOOK_AGAIN)) {
-                throw new StartFault("there is no lease " + lease);
+                throw new StartFault("lease " + lease + " does not exist");
             }
         }
     }

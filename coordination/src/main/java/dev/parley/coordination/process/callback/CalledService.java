@@ -51,7 +51,7 @@ final class CalledService implements RunningProcess {
         Thread.ofVirtual().name("process-" + assignment.name() + "-lease").start(() -> {
             while (!exit.isDone() && Pauses.pause(LOOK_EVERY)) {
                 if (!leaseLives.test(lease)) {
-                    exit.complete(new InstanceExit.Failed("its lease " + lease + " ended"));
+                    exit.complete(new InstanceExit.Failed("the service's lease " + lease + " expired or was revoked"));
                 }
             }
         });
@@ -75,7 +75,7 @@ final class CalledService implements RunningProcess {
                 exit.complete(new InstanceExit.Finished());
                 return answer.isGood() ? Message.state(answer) : Optional.empty();
             }
-            output.line("parley", "the stop was not taken: " + told(reply));
+            output.line("parley", "the stop request failed: " + told(reply));
             if (!Pauses.pause(ASK_AGAIN)) {
                 return Optional.empty();
             }
@@ -92,6 +92,6 @@ final class CalledService implements RunningProcess {
 
     @Override
     public void kill() {
-        exit.complete(new InstanceExit.Failed("given up: it did not answer its stop"));
+        exit.complete(new InstanceExit.Failed("the service did not confirm the stop request in time"));
     }
 }

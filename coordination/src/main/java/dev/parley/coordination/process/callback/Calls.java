@@ -38,9 +38,9 @@ public record Calls(OutgoingPost outgoing) {
                     new OutgoingPost.Patience(ANSWER_BYTES_MAX, patience));
             return new Reply.Answered(answer.status(), answer.body());
         } catch (IllegalArgumentException malformed) {
-            return new Reply.Nothing("no usable address");
+            return new Reply.Nothing("the URL is invalid");
         } catch (TimeoutException silence) {
-            return new Reply.Nothing("no answer within " + within.toMillis() + " ms");
+            return new Reply.Nothing("no response within " + within.toMillis() + " ms");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new Reply.Nothing("interrupted");

@@ -27,7 +27,7 @@ public record Hosts(List<String> allowed) {
         }
         boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
         if (!web || UrlHost.of(uri).isEmpty() || uri.getRawUserInfo() != null || uri.getRawFragment() != null) {
-            return Optional.of("must be a URL that begins with http:// or https://, without a user and a fragment");
+            return Optional.of("must be an http:// or https:// URL without credentials or a fragment");
         }
         UrlHost target = UrlHost.of(uri).orElseThrow();
         String host = target.name();
@@ -35,9 +35,11 @@ public record Hosts(List<String> allowed) {
         boolean may = allowed.stream()
                 .anyMatch(each -> each.equalsIgnoreCase(host) || each.equalsIgnoreCase(host + ":" + port));
         if (!may) {
-            return Optional.of(
-                    "must be on a host in this node's setting processes.callback-hosts, was " + host + ":" + port);
+            return Optional.of("must use a host that is listed in this node's setting processes.callback-hosts, was "
+                    + host + ":" + port);
         }
-        return AddressRule.isNeverCalled(host) ? Optional.of("must not be link-local, was " + host) : Optional.empty();
+        return AddressRule.isNeverCalled(host)
+                ? Optional.of("must not be a link-local address, was " + host)
+                : Optional.empty();
     }
 }

@@ -33,10 +33,10 @@ public record AllowedCommand(String name, List<String> line) {
     /** Why this is no program with arguments, worded to follow its name; empty when it is one. */
     public static Optional<String> malformation(List<String> line) {
         if (line.isEmpty() || line.getFirst().isBlank()) {
-            return Optional.of("must begin with a program");
+            return Optional.of("must start with a program");
         }
         if (PLACE.matcher(line.getFirst()).find()) {
-            return Optional.of("must name its program without a place for a parameter");
+            return Optional.of("must not have a placeholder in the program name");
         }
         return line.stream().anyMatch(each -> each.indexOf('\0') >= 0)
                 ? Optional.of("must not contain NUL")
@@ -64,18 +64,19 @@ public record AllowedCommand(String name, List<String> line) {
         for (String place : places()) {
             String value = values.get(place);
             if (value == null) {
-                faults.add(new Fault(pointer + "/" + place, "must be given"));
+                faults.add(new Fault(pointer + "/" + place, "is required"));
             } else if (value.length() > VALUE_CHARS_MAX || value.indexOf('\0') >= 0) {
                 faults.add(new Fault(
-                        pointer + "/" + place, "must be at most " + VALUE_CHARS_MAX + " characters without NUL"));
+                        pointer + "/" + place,
+                        "must be at most " + VALUE_CHARS_MAX + " characters long and must not contain NUL"));
             } else if (makingOptions.contains(place)) {
-                faults.add(new Fault(pointer + "/" + place, "must not make an argument begin with -"));
+                faults.add(new Fault(pointer + "/" + place, "must not produce an argument that starts with -"));
             }
         }
         values.keySet().stream()
                 .filter(given -> !places().contains(given))
                 .forEach(given -> faults.add(new Fault(
-                        pointer + "/" + ArgumentReader.escaped(given), "is no parameter of the command " + name)));
+                        pointer + "/" + ArgumentReader.escaped(given), "is not a parameter of the command " + name)));
         return List.copyOf(faults);
     }
 

@@ -70,7 +70,8 @@ final class GuardedProgram implements RunningProcess {
             return new InstanceExit.Finished();
         }
         boolean signalled = status > SIGNALLED && status <= SIGNALLED + SIGNALS;
-        return new InstanceExit.Failed(signalled ? "ended by signal " + (status - SIGNALLED) : "exit status " + status);
+        return new InstanceExit.Failed(
+                signalled ? "terminated by signal " + (status - SIGNALLED) : "exit status " + status);
     }
 
     private void read() {
@@ -148,7 +149,7 @@ final class GuardedProgram implements RunningProcess {
                 .orTimeout(GUARD_KILLS_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(late -> {
                     guard.destroyForcibly();
-                    return new InstanceExit.Failed("its guard did not end it");
+                    return new InstanceExit.Failed("the guard process did not terminate the program");
                 });
     }
 }

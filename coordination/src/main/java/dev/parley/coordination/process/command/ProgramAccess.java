@@ -72,7 +72,7 @@ public final class ProgramAccess {
     private void open() throws IOException {
         Object owner = Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS);
         if (!owner.equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"))) {
-            throw new IOException(directory + " belongs to another user than the node's");
+            throw new IOException(directory + " is not owned by the user that runs the node");
         }
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
     }

@@ -33,10 +33,10 @@ public record ProgramUser(String given, OtherUser ids, Optional<String> name, St
         String[] fields = entry.split(":", -1);
         if (fields.length != PASSWD_FIELDS) {
             if (group.isEmpty() || !isNumber(parts[0])) {
-                throw new UnusableUser("names the user " + parts[0] + ", whom this machine does not know; "
+                throw new UnusableUser("refers to the user " + parts[0] + ", who does not exist on this machine; "
                         + (isNumber(parts[0])
                                 ? "add a group, as in " + parts[0] + ":" + parts[0]
-                                : "correct the name, or make the user"));
+                                : "correct the name, or create the user"));
             }
             long uid = Long.parseLong(parts[0]);
             return new ProgramUser(
@@ -61,8 +61,8 @@ public record ProgramUser(String given, OtherUser ids, Optional<String> name, St
         }
         String[] fields = answer("getent", "group", given).split(":", -1);
         if (fields.length < 3) {
-            throw new UnusableUser(
-                    "names the group " + given + ", which this machine does not know; correct it, or make the group");
+            throw new UnusableUser("refers to the group " + given
+                    + ", which does not exist on this machine; correct the name, or create the group");
         }
         return Long.parseLong(fields[2]);
     }
@@ -80,7 +80,7 @@ public record ProgramUser(String given, OtherUser ids, Optional<String> name, St
                     .start();
             if (!lookup.waitFor(LOOKUP_SECONDS, TimeUnit.SECONDS)) {
                 lookup.destroyForcibly();
-                throw new UnusableUser("cannot be looked up: " + String.join(" ", command) + " does not answer within "
+                throw new UnusableUser("cannot be looked up: " + String.join(" ", command) + " did not finish within "
                         + LOOKUP_SECONDS + " seconds");
             }
             return new String(lookup.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
@@ -88,7 +88,7 @@ public record ProgramUser(String given, OtherUser ids, Optional<String> name, St
             throw new UnusableUser("cannot be looked up: " + missing.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new UnusableUser("cannot be looked up, because the node stops");
+            throw new UnusableUser("cannot be looked up because the node is stopping");
         }
     }
 

@@ -58,7 +58,7 @@ public final class Programs implements AutoCloseable {
     private void beatFor(Duration patience) {
         long millis = patience.toMillis();
         if (millis < 100) {
-            throw new IllegalArgumentException("a guard needs 100 ms of patience or more, was " + patience);
+            throw new IllegalArgumentException("the guard timeout must be at least 100 ms, was " + patience);
         }
         if (millis < shortestPatienceMillis.getAndAccumulate(millis, Math::min)) {
             long every = Math.min(millis / BEATS_IN_TIME, BEAT_MILLIS_MAX);
@@ -107,7 +107,7 @@ public final class Programs implements AutoCloseable {
             return program;
         } catch (IOException failure) {
             token.ifPresent(Programs::delete);
-            throw new StartFault("no guard can be started: " + failure.getMessage(), failure);
+            throw new StartFault("cannot start the guard process: " + failure.getMessage(), failure);
         }
     }
 
@@ -116,7 +116,8 @@ public final class Programs implements AutoCloseable {
         try {
             return Optional.of(files.write(assignment, run));
         } catch (IOException failure) {
-            output.line("parley", "it gets no token, because the file cannot be written: " + failure);
+            output.line(
+                    "parley", "the program gets no access token because the token file cannot be written: " + failure);
             return Optional.empty();
         }
     }
@@ -125,7 +126,10 @@ public final class Programs implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException failure) {
-            LOG.atWarn().addKeyValue("file", file).setCause(failure).log("the token of a program stays, and is void");
+            LOG.atWarn()
+                    .addKeyValue("file", file)
+                    .setCause(failure)
+                    .log("could not delete a program's token file; the token is no longer valid");
         }
     }
 

@@ -34,19 +34,20 @@ public final class UserTrial {
             Object own = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
             if (user.uid() == 0 || own.equals((int) user.uid())) {
                 throw new UnusableUser(
-                        "is " + given + ", who can read this node's data; name neither root nor the node's own user");
+                        "is " + given + ", who can read this node's data; choose a user other than root and the node's"
+                                + " own user");
             }
             changes();
             getsTokenAndEnds(access);
             if (start("test", "-r", data.resolve("identity").toString()).waitFor() == 0) {
-                throw new UnusableUser(
-                        "is " + given + ", who can read " + data + "; give that directory to the node's user");
+                throw new UnusableUser("is " + given + ", who can read " + data
+                        + "; make the node's user the owner of that directory");
             }
         } catch (IOException failure) {
             throw new UnusableUser("cannot be used: " + failure.getMessage());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new UnusableUser("cannot be tried, because the node stops");
+            throw new UnusableUser("cannot be checked because the node is stopping");
         }
     }
 
@@ -78,8 +79,8 @@ public final class UserTrial {
             if ("Operation not permitted".equals(failure.getReason())) {
                 throw new UnusableUser(mayNot("chown: " + failure.getReason()));
             }
-            throw new UnusableUser("needs a directory for the tokens of programs, which cannot be written (" + failure
-                    + "); set RUNTIME_DIRECTORY to one, or RuntimeDirectory= in systemd");
+            throw new UnusableUser("needs a writable directory for the programs' tokens (" + failure
+                    + "); set RUNTIME_DIRECTORY, or RuntimeDirectory= in the systemd unit");
         }
         try {
             Process reader = start("cat", file.toString(), "-");
@@ -87,8 +88,8 @@ public final class UserTrial {
             reader.destroyForcibly();
             int status = reader.waitFor();
             if (!TOKEN.equals(line)) {
-                throw new UnusableUser("is " + given + ", who cannot read tokens (" + line
-                        + "); set RUNTIME_DIRECTORY to a directory that every user can reach");
+                throw new UnusableUser("is " + given + ", who cannot read the token files (" + line
+                        + "); set RUNTIME_DIRECTORY to a directory that all users can access");
             }
             if (status != KILLED) {
                 throw new UnusableUser(mayNot("kill: Operation not permitted"));
@@ -100,6 +101,7 @@ public final class UserTrial {
 
     private String mayNot(String why) {
         return "is " + given + ", but this node may not run programs as another user (" + why
-                + "); start it as root or with CAP_SETUID, CAP_SETGID, CAP_CHOWN and CAP_KILL, or leave the setting out";
+                + "); start the node as root or with CAP_SETUID, CAP_SETGID, CAP_CHOWN and CAP_KILL, or remove"
+                + " the setting";
     }
 }

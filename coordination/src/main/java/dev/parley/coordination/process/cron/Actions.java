@@ -88,7 +88,7 @@ public record Actions(Hosts hosts, Calls calls, Map<String, AllowedCommand> comm
     private Result run(
             AllowedCommand command, SortedMap<String, String> values, Duration timeout, Tick tick, Instance instance) {
         if (!command.faults("", values).isEmpty()) {
-            return new Result.Failed("the parameters do not fit the command");
+            return new Result.Failed("the parameters do not match the command's placeholders");
         }
         LogSink output = (stream, line) -> instance.say(line);
         RunningProcess program = programs.start(
@@ -103,7 +103,7 @@ public record Actions(Hosts hosts, Calls calls, Map<String, AllowedCommand> comm
             exit.join();
             return instance.isStopping()
                     ? new Result.CutShort()
-                    : new Result.Failed("killed: it took longer than " + timeout.toMillis() + " ms");
+                    : new Result.Failed("killed after the timeout of " + timeout.toMillis() + " ms");
         }
         return switch (exit.join()) {
             case InstanceExit.Finished finished -> new Result.Done("exit status 0");

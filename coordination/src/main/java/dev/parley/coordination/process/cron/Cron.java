@@ -146,7 +146,7 @@ public final class Cron implements ProcessFactory {
         public void run() {
             Instant began = now();
             if (plan.schedule().isEmpty()) {
-                instance.say("the schedule names no date that exists, so nothing will run");
+                instance.say("the schedule matches no valid date, so the job will never run");
             }
             forget();
             List<Tick> recorded = recover();
@@ -161,13 +161,13 @@ public final class Cron implements ProcessFactory {
                         }
                     }
                     case Step.Miss(int count, Instant upTo) -> {
-                        instance.say("runs left out, because it is too late for them: " + count);
+                        instance.say("runs skipped because their scheduled time has passed: " + count);
                         last = upTo;
                         missed += count;
                     }
                     case Step.ClockWentBack(Duration by) -> {
                         instance.say("the last run was " + by.toSeconds()
-                                + " s ahead of this node's clock; runs go on by the clock as it is now");
+                                + " s ahead of this node's clock; future runs follow the current clock");
                         last = TickPlan.last(ticks(records()), now());
                     }
                     case Step.Wait(Duration time) -> instance.pause(time);
@@ -204,7 +204,7 @@ public final class Cron implements ProcessFactory {
             if (plan.isRunAgain(tick)) {
                 claimAndRun(claimed(tick.at(), tick.attempt() + 1).afterMissed(tick.missed()), left.revision());
             } else {
-                write(tick.ended(Tick.State.SKIPPED, "its run did not end"), left.revision());
+                write(tick.ended(Tick.State.SKIPPED, "the run did not finish"), left.revision());
             }
         }
 
@@ -213,7 +213,7 @@ public final class Cron implements ProcessFactory {
                 try {
                     return ledger.all();
                 } catch (Effects.Unavailable later) {
-                    instance.say("the history cannot be read: " + later.getMessage());
+                    instance.say("cannot read the job's history: " + later.getMessage());
                     instance.pause(RETRY_PAUSE);
                 }
             }
@@ -243,8 +243,8 @@ public final class Cron implements ProcessFactory {
 
         private void runClaimed(Recorded claim) {
             if (claim.tick().attempt() == 1 && plan.isTooLate(claim.tick().at(), now())) {
-                instance.say("tick " + claim.tick().at() + " is left out: its claim took too long");
-                write(claim.tick().ended(Tick.State.SKIPPED, "its claim took too long"), claim.revision());
+                instance.say("tick " + claim.tick().at() + " was skipped: claiming the run took too long");
+                write(claim.tick().ended(Tick.State.SKIPPED, "claiming the run took too long"), claim.revision());
                 return;
             }
             Action.Result result;
@@ -261,7 +261,7 @@ public final class Cron implements ProcessFactory {
                     write(claim.tick().ended(Tick.State.FAILED, why), claim.revision());
                 }
                 case Action.Result.CutShort cut ->
-                    instance.say("tick " + claim.tick().at() + " is cut short");
+                    instance.say("tick " + claim.tick().at() + " was interrupted");
             }
             forget();
         }

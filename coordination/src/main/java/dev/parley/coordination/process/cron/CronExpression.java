@@ -55,7 +55,7 @@ record CronExpression(
         String expression = NICKNAMES.getOrDefault(given.strip(), given);
         if (expression.strip().startsWith("@")) {
             throw new IllegalArgumentException(
-                    "of the nicknames there are " + String.join(", ", new TreeSet<>(NICKNAMES.keySet())));
+                    "the supported shortcuts are " + String.join(", ", new TreeSet<>(NICKNAMES.keySet())));
         }
         List<String> texts = List.of(expression.strip().split("\\s+"));
         boolean withSeconds = texts.size() == FIELDS_WITH_SECONDS;

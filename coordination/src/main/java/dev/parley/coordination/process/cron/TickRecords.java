@@ -39,7 +39,7 @@ final class TickRecords {
         private static final long serialVersionUID = 1;
 
         Superseded() {
-            super("fenced: this instance may not write any more");
+            super("fenced: this instance is no longer allowed to write");
         }
     }
 
@@ -65,7 +65,7 @@ final class TickRecords {
             case Effect.Fenced fenced -> throw new Superseded();
             case Effect.Changed(long revision) -> look(tick);
             case Effect.Refused(String reason) -> new Written.Unclear(reason);
-            case Effect.Unknown unknown -> new Written.Unclear("nobody knows whether it was written");
+            case Effect.Unknown unknown -> new Written.Unclear("the outcome of the write is unknown");
         };
     }
 

@@ -92,7 +92,7 @@ final class Instance {
         Stop how = ProcessHost.Stopped.nothing();
         Optional<Change> last = Optional.empty();
         try {
-            output.line("parley", "placed here with token " + assignment.token());
+            output.line("parley", "assigned to this node with token " + assignment.token());
             Restarts restarts = Restarts.none(assignment.restart(), assignment.intensity());
             while (last.isEmpty() && !isStopping()) {
                 switch (live(restarts.total())) {
@@ -113,7 +113,7 @@ final class Instance {
                 }
             }
         } catch (RuntimeException bug) {
-            last = Optional.of(new ProcessHost.Failed(0, "supervision itself failed: " + bug));
+            last = Optional.of(new ProcessHost.Failed(0, "the supervisor failed: " + bug));
         } finally {
             // In this order: an instance that is not held, and not known to have ended, is started again.
             last.ifPresent(this::tell);
@@ -124,7 +124,7 @@ final class Instance {
 
     private static String reason(InstanceExit exit) {
         return switch (exit) {
-            case InstanceExit.Finished finished -> "ended by itself";
+            case InstanceExit.Finished finished -> "exited on its own";
             case InstanceExit.Failed(String reason) -> reason;
         };
     }
@@ -133,7 +133,7 @@ final class Instance {
         tell(new ProcessHost.Starting(restarts));
         Optional<Kind> kind = around.kinds().named(assignment.kind());
         if (kind.isEmpty()) {
-            return failed("this node has no kind " + assignment.kind());
+            return failed("the process kind " + assignment.kind() + " is not installed on this node");
         }
         CompletableFuture<RunningProcess> starting = new CompletableFuture<>();
         Thread starter = around.aside(
@@ -146,7 +146,7 @@ final class Instance {
             awaitStartAfterAll(starting);
         }
         if (!starting.isDone()) {
-            hang("its start does not return", starting);
+            hang("the process hangs during start-up", starting);
         }
         if (starting.isCompletedExceptionally()) {
             return isStopping()
@@ -212,8 +212,8 @@ final class Instance {
         }
         output.line(
                 "parley",
-                "the state to hand over has " + state.length + " bytes, more than " + ProcessHost.HANDOVER_BYTES_MAX
-                        + ", and is dropped");
+                "dropped the handover state: its " + state.length + " bytes exceed the limit of "
+                        + ProcessHost.HANDOVER_BYTES_MAX);
         return false;
     }
 
@@ -222,7 +222,7 @@ final class Instance {
         exit.whenComplete((how, failure) -> LockSupport.unpark(thread));
         sendKill(running);
         if (!RunningTime.await(exit::isDone, around.killPatience(), around.nanos())) {
-            hang("it does not end, not even by force", exit);
+            hang("the process is still running after being killed", exit);
         }
         return new ProcessHost.Killed();
     }
@@ -231,7 +231,7 @@ final class Instance {
         try {
             running.kill();
         } catch (RuntimeException failure) {
-            output.line("parley", "it could not be killed: " + Failures.message(failure));
+            output.line("parley", "could not kill the process: " + Failures.message(failure));
         }
     }
 
@@ -260,9 +260,9 @@ final class Instance {
     private static Optional<String> said(Change change) {
         return switch (change) {
             case ProcessHost.Starting starting -> Optional.empty();
-            case ProcessHost.Running running -> Optional.of("runs");
+            case ProcessHost.Running running -> Optional.of("running");
             case ProcessHost.Ended(int restarts, String reason) ->
-                Optional.of("ended, restart " + restarts + " follows: " + reason);
+                Optional.of("exited, scheduling restart " + restarts + ": " + reason);
             case ProcessHost.Finished finished -> Optional.of("finished");
             case ProcessHost.Failed(int restarts, String reason) -> Optional.of("failed: " + reason);
         };

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 public record OutputConfig(Path directory, long fileBytes, int files) {
     public OutputConfig {
         if (fileBytes < 1 || files < 1) {
-            throw new IllegalArgumentException("at least one file of one byte");
+            throw new IllegalArgumentException("the number and size of output files must be at least 1");
         }
     }
 }

@@ -60,7 +60,7 @@ final class OutputFiles {
                     .toList();
             byAge.stream().skip(PROCESSES_MAX).forEach(OutputFiles::delete);
         } catch (IOException unreadable) {
-            LOG.atWarn().setCause(unreadable).log("old process output could not be dropped");
+            LOG.atWarn().setCause(unreadable).log("could not delete old process output");
         }
     }
 
@@ -79,7 +79,7 @@ final class OutputFiles {
             }
             Files.delete(directory);
         } catch (IOException failure) {
-            LOG.atWarn().setCause(failure).log("old process output could not be dropped");
+            LOG.atWarn().setCause(failure).log("could not delete old process output");
         }
     }
 
@@ -122,7 +122,10 @@ final class OutputFiles {
             }
             dropOldest();
         } catch (IOException failure) {
-            LOG.atWarn().setCause(failure).addKeyValue("directory", directory).log("process output is lost");
+            LOG.atWarn()
+                    .setCause(failure)
+                    .addKeyValue("directory", directory)
+                    .log("could not write process output; some output is lost");
         }
     }
 
@@ -175,7 +178,7 @@ final class OutputFiles {
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException unreadable) {
-            LOG.atWarn().setCause(unreadable).log("process output cannot be read");
+            LOG.atWarn().setCause(unreadable).log("could not read process output");
             return List.of();
         }
     }
@@ -200,7 +203,7 @@ final class OutputFiles {
                     .flatMap(Optional::stream)
                     .toList();
         } catch (IOException unreadable) {
-            LOG.atWarn().setCause(unreadable).log("process output cannot be read");
+            LOG.atWarn().setCause(unreadable).log("could not read process output");
             return List.of();
         }
     }

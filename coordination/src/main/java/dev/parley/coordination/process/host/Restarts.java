@@ -51,7 +51,7 @@ public record Restarts(
     public Next ended(InstanceExit exit, long nowNanos) {
         return switch (exit) {
             case InstanceExit.Finished finished ->
-                policy == RestartPolicy.PERMANENT ? again("ended by itself", nowNanos) : new Next.Finished();
+                policy == RestartPolicy.PERMANENT ? again("exited on its own", nowNanos) : new Next.Finished();
             case InstanceExit.Failed(String reason) ->
                 policy == RestartPolicy.TEMPORARY ? new Next.Failed(reason) : again(reason, nowNanos);
         };
@@ -65,7 +65,7 @@ public record Restarts(
             return new Next.Failed(
                     limit.restarts() == 0
                             ? reason
-                            : reason + "; and it had been restarted " + limit.restarts() + " times within "
+                            : reason + "; reached the restart limit of " + limit.restarts() + " within "
                                     + limit.within().toMillis() + " ms");
         }
         boolean wasStable = nowNanos - startNanos

@@ -69,7 +69,7 @@ public final class Supervisor implements ProcessHost {
     }
 
     private void hangs(String why, Consumer<String> halt) {
-        LOG.atError().addKeyValue("problem", why).log("a process hangs");
+        LOG.atError().addKeyValue("problem", why).log("a process hangs and cannot be stopped");
         if (!closed.get()) {
             halt.accept(why);
         }
@@ -86,8 +86,9 @@ public final class Supervisor implements ProcessHost {
         if (running == null) {
             started.begin();
         } else if (running.held().token() != assignment.token()) {
-            throw new IllegalStateException(assignment.name() + " runs with token "
-                    + running.held().token() + ", and must be stopped before " + assignment.token() + " may start");
+            throw new IllegalStateException(assignment.name() + " is running with token "
+                    + running.held().token() + " and must be stopped before the instance with token "
+                    + assignment.token() + " can start");
         }
     }
 

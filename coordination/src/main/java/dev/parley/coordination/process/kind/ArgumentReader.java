@@ -48,7 +48,7 @@ public final class ArgumentReader {
     /** A text of 1 to {@code charsMax} characters; empty, and a fault, when there is none. */
     public Optional<String> text(String field, int charsMax) {
         if (!has(field)) {
-            fault("/" + field, "must be given");
+            fault("/" + field, "is required");
             return Optional.empty();
         }
         return optionalText(field, charsMax);
@@ -65,7 +65,7 @@ public final class ArgumentReader {
                 || value.textValue().isEmpty()
                 || value.textValue().length() > charsMax
                 || value.textValue().chars().anyMatch(c -> c < ' ')) {
-            fault("/" + field, "must be a text of 1 to " + charsMax + " characters without control characters");
+            fault("/" + field, "must be a string of 1 to " + charsMax + " characters without control characters");
             return Optional.empty();
         }
         return Optional.of(value.textValue());
@@ -111,7 +111,7 @@ public final class ArgumentReader {
             if (each.getValue().isValueNode() && !each.getValue().isNull()) {
                 texts.put(each.getKey(), plain(each.getValue()));
             } else {
-                fault("/" + field + "/" + escaped(each.getKey()), "must be a text, a number or a truth value");
+                fault("/" + field + "/" + escaped(each.getKey()), "must be a string, a number or a boolean");
             }
         });
         return texts;
@@ -139,7 +139,8 @@ public final class ArgumentReader {
         List<Fault> all = new ArrayList<>(faults);
         object.fieldNames().forEachRemaining(name -> {
             if (!known.contains(name)) {
-                all.add(new Fault("/" + escaped(name), "is not known; there are " + String.join(", ", known)));
+                all.add(new Fault(
+                        "/" + escaped(name), "is not a known field; the valid fields are " + String.join(", ", known)));
             }
         });
         return List.copyOf(all);

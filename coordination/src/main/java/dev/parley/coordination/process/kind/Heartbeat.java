@@ -83,9 +83,9 @@ public final class Heartbeat implements ProcessFactory {
             switch (effect) {
                 case Effect.Done done -> {}
                 case Effect.Fenced fenced -> throw new Superseded();
-                case Effect.Changed changed -> instance.say("beat " + count + " was refused");
-                case Effect.Refused(String reason) -> instance.say("beat " + count + " was refused: " + reason);
-                case Effect.Unknown unknown -> instance.say("beat " + count + " may or may not be written");
+                case Effect.Changed changed -> instance.say("heartbeat " + count + " was refused");
+                case Effect.Refused(String reason) -> instance.say("heartbeat " + count + " was refused: " + reason);
+                case Effect.Unknown unknown -> instance.say("heartbeat " + count + " may or may not have been written");
             }
         }
 
@@ -100,7 +100,7 @@ public final class Heartbeat implements ProcessFactory {
         private static final long serialVersionUID = 1;
 
         Superseded() {
-            super("fenced: this instance may not write any more");
+            super("fenced: this instance is no longer allowed to write");
         }
     }
 }

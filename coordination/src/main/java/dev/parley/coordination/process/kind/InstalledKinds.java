@@ -22,10 +22,10 @@ public final class InstalledKinds implements Kinds {
 
     private void add(Kind kind) {
         if (!kind.name().matches(NAME_RULE)) {
-            throw new IllegalStateException("the name of a kind is " + NAME_RULE + ", was " + kind.name());
+            throw new IllegalStateException("the name of a process kind must be " + NAME_RULE + ", was " + kind.name());
         }
         if (byName.putIfAbsent(kind.name(), kind) != null) {
-            throw new IllegalStateException("there are two kinds named " + kind.name());
+            throw new IllegalStateException("two process kinds are named " + kind.name());
         }
     }
 

@@ -24,7 +24,8 @@ final class JavaKind implements Kind {
         try {
             return List.copyOf(factory.faults(argumentsJson));
         } catch (RuntimeException broken) {
-            return List.of(new Fault("", "cannot be checked by the kind " + factory.kind() + ": " + broken));
+            return List.of(
+                    new Fault("", "could not be validated by the process kind " + factory.kind() + ": " + broken));
         }
     }
 

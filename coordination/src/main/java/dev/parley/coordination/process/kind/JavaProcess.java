@@ -70,7 +70,7 @@ final class JavaProcess implements RunningProcess, ProcessFactory.Instance {
         try {
             return work.handOver();
         } catch (Throwable failure) {
-            output.line("parley", "no state is handed over: " + failure);
+            output.line("parley", "could not hand over the process state: " + failure);
             return Optional.empty();
         }
     }

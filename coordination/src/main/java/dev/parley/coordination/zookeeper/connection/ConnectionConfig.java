@@ -34,10 +34,11 @@ public record ConnectionConfig(
         otherSecrets = List.copyOf(otherSecrets);
         tls = Map.copyOf(tls);
         if (!namespace.matches("(/[A-Za-z0-9_][A-Za-z0-9._-]*)+")) {
-            throw new IllegalArgumentException("a namespace is /name[/name…], was \"" + namespace + "\"");
+            throw new IllegalArgumentException(
+                    "the namespace must have the form /name[/name…], was \"" + namespace + "\"");
         }
         if (namespace.startsWith("/zookeeper")) {
-            throw new IllegalArgumentException("ZooKeeper keeps /zookeeper to itself");
+            throw new IllegalArgumentException("the path /zookeeper is reserved by ZooKeeper");
         }
         if (secret.isEmpty()) {
             throw new IllegalArgumentException("the secret must not be empty");

@@ -76,16 +76,15 @@ public final class DerivedPassword {
             connection
                     .handle()
                     .create(connection.path(MARKER), new byte[0], connection.derivedAcl(), CreateMode.PERSISTENT);
-            LOG.warn(
-                    "nodes no longer send the cluster's secret to ZooKeeper once they restart; earlier releases have sent it,"
-                            + " so exchange the secret");
+            LOG.warn("after their next restart, nodes no longer send the cluster secret to ZooKeeper;"
+                    + " earlier releases did send it, so rotate the secret");
             return true;
         } catch (KeeperException.NodeExistsException byAnotherNode) {
             return true;
         } catch (KeeperException failure) {
             LOG.atWarn()
                     .addKeyValue("why", String.valueOf(failure))
-                    .log("could not move the cluster's znodes to the derived password yet");
+                    .log("could not switch the cluster's znodes to the derived password yet");
             return false;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -41,7 +41,8 @@ public sealed interface Ensemble {
         public External {
             if (connectString.isBlank() || connectString.contains("/")) {
                 throw new IllegalArgumentException(
-                        "a connect string is host:port[,host:port] without a path, was \"" + connectString + "\"");
+                        "the connect string must have the form host:port[,host:port] without a path, was \""
+                                + connectString + "\"");
             }
         }
 

@@ -60,7 +60,7 @@ public final class EnsembleAccess {
         boolean isClosed = connection.acl().containsAll(root);
         for (String parent : above(connection.path(""))) {
             if (!isClosed && session.getChildren(parent, false).size() > 1) {
-                return leftOpen("other clusters use the ZooKeeper servers of this one");
+                return leftOpen("other clusters share this cluster's ZooKeeper servers");
             }
         }
         for (String path : paths(connection)) {
@@ -77,9 +77,7 @@ public final class EnsembleAccess {
     }
 
     private static boolean leftOpen(String why) {
-        LOG.atWarn()
-                .addKeyValue("why", why)
-                .log("whoever reaches the port of this node's ZooKeeper may create nodes there");
+        LOG.atWarn().addKeyValue("why", why).log("anyone who can reach this node's ZooKeeper port can create znodes");
         return false;
     }
 

@@ -106,7 +106,7 @@ public final class EnsembleConnection implements AutoCloseable {
         } catch (KeeperException | InterruptedException failure) {
             throw failure;
         } catch (Exception failure) {
-            throw new IllegalStateException("Curator has no handle", failure);
+            throw new IllegalStateException("cannot get the ZooKeeper client from Curator", failure);
         }
     }
 
@@ -182,7 +182,7 @@ public final class EnsembleConnection implements AutoCloseable {
         public void leaveServer() {
             boolean hasOtherServers = target.connectString().contains(",");
             if (hasOtherServers) {
-                LOG.warn("the ZooKeeper server does not answer, so this node connects to another one");
+                LOG.warn("the ZooKeeper server is not responding; connecting to another server");
                 try {
                     reconnect();
                 } catch (IOException failure) {

@@ -36,7 +36,7 @@ record PasswordDigest(String algorithm) {
                     .digest(EnsembleConnection.credentials(secret).getBytes(UTF_8));
             return new Id("digest", USER_PREFIX + Base64.getEncoder().encodeToString(hash));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no " + algorithm, missing);
+            throw new IllegalStateException("this Java runtime does not support " + algorithm, missing);
         }
     }
 }

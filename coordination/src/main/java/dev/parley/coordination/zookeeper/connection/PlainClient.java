@@ -48,7 +48,7 @@ public final class PlainClient implements AutoCloseable {
                     "digest", EnsembleConnection.credentials(secret).getBytes(StandardCharsets.UTF_8));
             if (!connected.await(within.toMillis(), TimeUnit.MILLISECONDS)) {
                 client.close();
-                throw new IllegalStateException("ZooKeeper at " + server + " did not answer");
+                throw new IllegalStateException("ZooKeeper at " + server + " did not respond");
             }
             return client;
         } catch (IOException failure) {

@@ -60,7 +60,7 @@ public final class SecretExchange {
         } catch (ExecutionException | KeeperException failure) {
             LOG.atWarn()
                     .addKeyValue("why", String.valueOf(failure))
-                    .log("ZooKeeper has not given everything to the first secret yet");
+                    .log("could not switch all znodes to the first secret in cluster.secret-file yet");
             return false;
         }
     }

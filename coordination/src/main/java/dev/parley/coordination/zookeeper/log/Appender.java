@@ -75,7 +75,7 @@ final class Appender {
             context.emit(new LogEvent.AppendRefused(ticket));
             context.broken(
                     "entry-too-large",
-                    entry.size() + " bytes, the ensemble takes "
+                    entry.size() + " bytes exceed ZooKeeper's entry size limit of "
                             + context.config().entryBytesMax());
             return;
         }
@@ -142,7 +142,7 @@ final class Appender {
             }
             case NOAUTH -> {
                 context.emit(new LogEvent.AppendRefused(ticket));
-                context.broken("no-access", "the ensemble refuses this cluster's secret");
+                context.broken("no-access", "ZooKeeper rejected the cluster secret");
             }
             case QUOTAEXCEEDED -> {
                 context.emit(new LogEvent.QuotaExceeded(OptionalLong.of(ticket)));
@@ -160,7 +160,7 @@ final class Appender {
     private void stored(LogConnection link, long ticket, long target, long targetBase, String path) {
         OptionalInt sequence = LogPaths.sequenceOf(path);
         if (sequence.isEmpty()) {
-            context.broken("bad-name", "ZooKeeper named an entry " + path);
+            context.broken("bad-name", "ZooKeeper created a log entry with the unexpected name " + path);
             return;
         }
         long index = targetBase + sequence.getAsInt();
@@ -189,7 +189,7 @@ final class Appender {
     private void roll(LogConnection link) {
         state = State.ROLLING;
         if (++rollAttempts > ROLL_ATTEMPTS_MAX) {
-            context.broken("cannot-roll", "no open segment after " + ROLL_ATTEMPTS_MAX + " attempts");
+            context.broken("cannot-roll", "could not open a log segment after " + ROLL_ATTEMPTS_MAX + " attempts");
             return;
         }
         lookAgain = false;
@@ -215,7 +215,7 @@ final class Appender {
                 link.answered();
                 Optional<RootRecord> root = RootRecord.decode(data);
                 if (root.isEmpty()) {
-                    context.broken("bad-root", context.paths().root() + " does not hold a root record");
+                    context.broken("bad-root", context.paths().root() + " does not contain a valid root record");
                     return;
                 }
                 context.segments().learn(root.get().segment(), root.get().base());
@@ -223,9 +223,8 @@ final class Appender {
             }
             case NONODE ->
                 context.broken(
-                        "log-behind-replica",
-                        "there is no log " + context.paths().log());
-            case NOAUTH -> context.broken("no-access", "the ensemble refuses this cluster's secret");
+                        "log-behind-replica", "the log " + context.paths().log() + " does not exist in ZooKeeper");
+            case NOAUTH -> context.broken("no-access", "ZooKeeper rejected the cluster secret");
             case CONNECTIONLOSS, SESSIONEXPIRED -> {} // the next link begins anew
             default -> rollAgain(link, rc);
         }

@@ -37,7 +37,7 @@ public final class EnsembleQuota {
                 .addKeyValue("path", tight.get().path())
                 .addKeyValue("quota_bytes", tight.get().bytes())
                 .addKeyValue("log_bytes_max", lowered)
-                .log("ZooKeeper's hard quota lowers the limit of the log");
+                .log("lowered the log's size limit to fit ZooKeeper's hard quota");
         return lowered;
     }
 

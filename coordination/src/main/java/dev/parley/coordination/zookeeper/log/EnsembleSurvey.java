@@ -42,12 +42,13 @@ public sealed interface EnsembleSurvey {
         } catch (UnmetRequirement unmet) {
             return new Unusable(unmet.getMessage());
         } catch (KeeperException.NoAuthException refused) {
-            return new Unusable("the log at " + config.namespace() + " belongs to another secret; give this node the"
-                    + " secret of that cluster, or another cluster.id");
+            return new Unusable("the log at " + config.namespace()
+                    + " is protected by a different secret; configure this node with that cluster's secret, or"
+                    + " with a different cluster.id");
         } catch (KeeperException.ConnectionLossException lost) {
             return new Silent();
         } catch (KeeperException failure) {
-            return new Unusable("the server answered " + failure.code());
+            return new Unusable("the server returned " + failure.code());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return new Silent();

@@ -53,7 +53,7 @@ final class EntryReader {
         window = null;
         knownEnd = 0; // the next server may be behind
         if (wanted != 0) {
-            failed("the connection to ZooKeeper broke");
+            failed("the connection to ZooKeeper was lost");
         }
     }
 
@@ -110,7 +110,10 @@ final class EntryReader {
         if (root.trimmed() >= wanted) {
             trimmed(root.trimmed());
         } else if (context.segments().locate(wanted).isEmpty()) {
-            broken("segment-missing", "no segment holds entry " + wanted + ", but trimmed is only " + root.trimmed());
+            broken(
+                    "segment-missing",
+                    "no segment contains entry " + wanted + ", but the log was only trimmed up to entry "
+                            + root.trimmed());
         } else {
             step();
         }
@@ -146,7 +149,7 @@ final class EntryReader {
         } else if (completed.failure() == Code.OK) {
             probe(link, completed.place(), true);
         } else {
-            failed("ZooKeeper answered " + completed.failure());
+            failed("ZooKeeper returned " + completed.failure());
         }
     }
 
@@ -240,7 +243,7 @@ final class EntryReader {
                             if (looks.entry != null) {
                                 deliver(List.of(looks.entry));
                             } else if (looks.failure != Code.OK) {
-                                failed("ZooKeeper answered " + looks.failure);
+                                failed("ZooKeeper returned " + looks.failure);
                             } else {
                                 conclude(place, looks.creates, withEntry, rc, data);
                             }

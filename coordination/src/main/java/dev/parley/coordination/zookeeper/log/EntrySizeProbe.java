@@ -126,20 +126,20 @@ public final class EntrySizeProbe {
             request.send(connection.curator().getZookeeperClient().getZooKeeper());
             return true;
         } catch (KeeperException.ConnectionLossException broken) {
-            LOG.atInfo().addKeyValue("bytes", bytes).log("ZooKeeper takes no entry of this size");
+            LOG.atInfo().addKeyValue("bytes", bytes).log("ZooKeeper does not accept log entries of this size");
             return false;
         } catch (KeeperException.QuotaExceededException full) {
             return true; // the server has read the request
         } catch (KeeperException.NoAuthException refused) {
             throw new IllegalStateException(
-                    "the ensemble does not let this cluster write at " + connection.path(""), refused);
+                    "ZooKeeper does not allow this cluster to write to " + connection.path(""), refused);
         } catch (KeeperException unanswered) {
             throw unanswered;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
         } catch (Exception failure) {
-            throw new IllegalStateException("Curator has no handle", failure);
+            throw new IllegalStateException("cannot get the ZooKeeper client from Curator", failure);
         }
     }
 }

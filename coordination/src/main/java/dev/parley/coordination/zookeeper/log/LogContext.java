@@ -74,7 +74,7 @@ final class LogContext {
         try {
             next.run();
         } catch (RuntimeException thrown) {
-            broken("internal-error", "the log's own code failed: " + thrown);
+            broken("internal-error", "internal error in the replicated log: " + thrown);
         }
     }
 

@@ -113,7 +113,7 @@ public final class LogFormation {
         } catch (UnmetRequirement unmet) {
             return new Formed.Unavailable(unmet.getMessage());
         } catch (KeeperException failure) {
-            return new Formed.Unavailable("ZooKeeper answered " + failure.code());
+            return new Formed.Unavailable("ZooKeeper returned " + failure.code());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return new Formed.Unavailable("interrupted");
@@ -143,7 +143,8 @@ public final class LogFormation {
                 }
                 if (!everyPeerIsFresh.getAsBoolean()) {
                     return new Formed.Refused(
-                            Reason.PEERS_NOT_FRESH, "there is no log, but not every peer says that it has no data");
+                            Reason.PEERS_NOT_FRESH,
+                            "no log exists, and not all peers have confirmed that they have no data");
                 }
                 createParents(zooKeeper);
                 UUID log = newLog.get();
@@ -151,7 +152,7 @@ public final class LogFormation {
                     return new Formed.Founded(log);
                 }
             }
-            return new Formed.Unavailable("the log was founded and removed again and again");
+            return new Formed.Unavailable("the log was repeatedly created and deleted while this node was joining");
         }
 
         Formed refound(UUID newLog, long applied) throws KeeperException, InterruptedException {
@@ -163,7 +164,7 @@ public final class LogFormation {
                     : foundBehind(zooKeeper, newLog, applied, stat);
             return formed instanceof Formed.Unavailable || deleteOthers(zooKeeper, newLog)
                     ? formed
-                    : new Formed.Unavailable("the former log is not deleted yet");
+                    : new Formed.Unavailable("the previous log has not been deleted yet");
         }
 
         /** Every server would keep them in its memory for ever. @return whether they are gone */
@@ -196,7 +197,7 @@ public final class LogFormation {
                 throws KeeperException, InterruptedException {
             return found(zooKeeper, newLog, new RootRecord(0, applied + 1, applied), stat.getVersion())
                     ? new Formed.Founded(newLog)
-                    : new Formed.Unavailable("somebody else changed the log in use at the same moment");
+                    : new Formed.Unavailable("another node changed the active log at the same time");
         }
 
         private static Formed resume(UUID known, Optional<UUID> current) {
@@ -204,8 +205,8 @@ public final class LogFormation {
                 return new Formed.Found(known);
             }
             String data = "this node's data comes from log " + known + ", but ";
-            return current.map(other -> new Formed.Refused(Reason.OTHER_LOG, data + "the log in use is " + other))
-                    .orElseGet(() -> new Formed.Refused(Reason.LOG_BEHIND_REPLICA, data + "there is no log"));
+            return current.map(other -> new Formed.Refused(Reason.OTHER_LOG, data + "the active log is " + other))
+                    .orElseGet(() -> new Formed.Refused(Reason.LOG_BEHIND_REPLICA, data + "ZooKeeper has no log"));
         }
 
         private Optional<UUID> inUse(ZooKeeper zooKeeper, Stat stat) throws KeeperException, InterruptedException {

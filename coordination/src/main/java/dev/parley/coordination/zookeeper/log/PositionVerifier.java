@@ -38,7 +38,7 @@ final class PositionVerifier {
 
     void disconnected() {
         if (answered < question) {
-            answer(question, new LogEvent.ReadFailed("the connection to ZooKeeper broke"));
+            answer(question, new LogEvent.ReadFailed("the connection to ZooKeeper was lost"));
         }
     }
 
@@ -77,8 +77,8 @@ final class PositionVerifier {
                     asked,
                     stat.getCzxid() == stamp
                             ? new LogEvent.Verified(Optional.of(Bytes.wrap(content)))
-                            : behind("entry " + applied + " has the stamp " + stat.getCzxid() + ", this node applied "
-                                    + stamp));
+                            : behind("entry " + applied + " has the zxid " + stat.getCzxid()
+                                    + ", but the entry that this node applied had the zxid " + stamp));
         } else if (code == Code.NONODE) {
             // Trimmed while we looked? The root is read after the entry, as it is raised before the deleting.
             link.handle()
@@ -97,7 +97,7 @@ final class PositionVerifier {
                             }),
                             null);
         } else {
-            answer(asked, new LogEvent.ReadFailed("ZooKeeper answered " + code));
+            answer(asked, new LogEvent.ReadFailed("ZooKeeper returned " + code));
         }
     }
 
@@ -110,7 +110,7 @@ final class PositionVerifier {
         } else {
             answer(
                     asked,
-                    behind("entry " + applied + " is not in the log, whose newest segment begins at " + root.base()));
+                    behind("entry " + applied + " is not in the log, whose newest segment starts at " + root.base()));
         }
     }
 

@@ -37,7 +37,8 @@ record Probe(long next, SegmentTable.Place place, OptionalLong creates, boolean 
         if (creates.isEmpty()) {
             return new Finding.Broken(
                     "segment-missing",
-                    "segment " + place.segment() + " is gone, but trimmed is only " + root.trimmed());
+                    "segment " + place.segment() + " is missing, but the log was only trimmed up to entry "
+                            + root.trimmed());
         }
         if (place.sequence(next) < creates.getAsLong()) {
             return created();
@@ -51,7 +52,8 @@ record Probe(long next, SegmentTable.Place place, OptionalLong creates, boolean 
         }
         return new Finding.Broken(
                 "segment-short",
-                "segment " + place.segment() + " holds " + creates.getAsLong() + " entries, but the next begins at "
+                "segment " + place.segment() + " contains " + creates.getAsLong()
+                        + " entries, but the next segment starts at "
                         + place.end().getAsLong());
     }
 
@@ -60,8 +62,7 @@ record Probe(long next, SegmentTable.Place place, OptionalLong creates, boolean 
             return new Finding.Broken(
                     "entry-missing",
                     "entry " + next + " (segment " + place.segment() + ", sequence " + place.sequence(next)
-                            + ") was created and is gone or is something else, but trimmed is only "
-                            + root.trimmed());
+                            + ") was deleted or replaced, but the log was only trimmed up to entry " + root.trimmed());
         }
         return new Finding.Present(place.base() + creates.getAsLong());
     }

@@ -32,8 +32,8 @@ final class QuotaWait {
         LOG.atError()
                 .addKeyValue("path", context.paths().root())
                 .addKeyValue("bytes", bytes)
-                .log(
-                        "ZooKeeper's hard quota refuses the log's next entry; this node is not ready until the quota has room");
+                .log("the next log entry would exceed ZooKeeper's hard quota; this node is not ready"
+                        + " until space is freed or the quota is raised");
         tryLater(handle, Math.min(bytes, SMALL_ENTRY_BYTES), generation, onRoom);
     }
 
@@ -66,7 +66,7 @@ final class QuotaWait {
                         case QUOTAEXCEEDED, THROTTLEDOP, CONNECTIONLOSS, SESSIONEXPIRED ->
                             tryLater(handle, bytes, begun, onRoom);
                         default -> {
-                            LOG.info("ZooKeeper's quota has room again");
+                            LOG.info("the log is within ZooKeeper's quota again");
                             onRoom.run();
                         }
                     }

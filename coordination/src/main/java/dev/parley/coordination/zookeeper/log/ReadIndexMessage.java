@@ -46,7 +46,7 @@ sealed interface ReadIndexMessage {
                         new Voter(server, ensemble(in), epoch),
                         end < 0 ? OptionalLong.empty() : OptionalLong.of(end));
             }
-            default -> throw new Malformed("no message about read indexes begins so");
+            default -> throw new Malformed("unknown read index message type");
         };
     }
 

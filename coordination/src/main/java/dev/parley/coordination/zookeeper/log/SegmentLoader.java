@@ -54,8 +54,8 @@ final class SegmentLoader {
 
     private static Loaded failure(Code code) {
         return code == Code.NOAUTH
-                ? new Loaded.Broken("no-access", "the ensemble refuses this cluster's secret")
-                : new Loaded.Failed("ZooKeeper answered " + code);
+                ? new Loaded.Broken("no-access", "ZooKeeper rejected the cluster secret")
+                : new Loaded.Failed("ZooKeeper returned " + code);
     }
 
     private void loadBases(LogConnection link, List<String> children, List<Code> answers) {
@@ -94,14 +94,14 @@ final class SegmentLoader {
         Code code = LogContext.code(rc);
         if (code == Code.NONODE) {
             return new Loaded.Broken(
-                    "log-behind-replica", "there is no log " + context.paths().log());
+                    "log-behind-replica", "the log " + context.paths().log() + " does not exist in ZooKeeper");
         }
         if (code != Code.OK) {
             return failure(code);
         }
         Optional<RootRecord> root = RootRecord.decode(data);
         if (root.isEmpty()) {
-            return new Loaded.Broken("bad-root", context.paths().root() + " does not hold a root record");
+            return new Loaded.Broken("bad-root", context.paths().root() + " does not contain a valid root record");
         }
         return new Loaded.Ready(root.get());
     }

@@ -26,14 +26,15 @@ final class UnmetRequirement extends KeeperException {
 
     static UnmetRequirement digestAlgorithm() {
         return new UnmetRequirement(
-                Code.INVALIDACL, "the servers hash passwords with a digestAlg that this node's Java does not have");
+                Code.INVALIDACL,
+                "the servers hash passwords with a digestAlg that this node's Java runtime does not support");
     }
 
     static UnmetRequirement login() {
         return new UnmetRequirement(
                 Code.AUTHFAILED,
-                "the servers require a SASL login, or have refused this node's; set zookeeper.sasl.user with its"
-                        + " password-file or keytab");
+                "the servers require a SASL login, or rejected this node's credentials; set"
+                        + " zookeeper.sasl.user with its password-file or keytab");
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class LeaderHint implements AutoCloseable {
             try {
                 entered.start();
             } catch (Exception failure) {
-                throw new IllegalStateException("the leader latch does not start", failure);
+                throw new IllegalStateException("could not start the leader latch", failure);
             }
         }
     }

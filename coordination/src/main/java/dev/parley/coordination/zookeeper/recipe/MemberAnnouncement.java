@@ -125,7 +125,7 @@ public final class MemberAnnouncement implements AutoCloseable {
             // Only the reason is lost: the others see it go all the same.
             LOG.atInfo()
                     .addKeyValue("reason", failure.getMessage())
-                    .log("the others could not be told that this node leaves");
+                    .log("could not notify the other nodes that this node is leaving");
         }
     }
 

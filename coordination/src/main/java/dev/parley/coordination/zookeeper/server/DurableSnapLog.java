@@ -206,7 +206,7 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
             LOG.atError()
                     .addKeyValue("directory", directory)
                     .setCause(failure)
-                    .log("ZooKeeper's log could not be cut off");
+                    .log("could not truncate ZooKeeper's transaction log");
             failed(failure);
             return false;
         }

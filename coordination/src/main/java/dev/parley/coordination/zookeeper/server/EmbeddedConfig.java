@@ -45,7 +45,7 @@ public record EmbeddedConfig(
     public record Peer(int id, String host, int quorumPort, int electionPort) {
         public Peer {
             if (id < 1 || id > 255) {
-                throw new IllegalArgumentException("a ZooKeeper server's id is 1 to 255, was " + id);
+                throw new IllegalArgumentException("a ZooKeeper server id must be 1 to 255, was " + id);
             }
             requirePort("quorumPort", quorumPort);
             requirePort("electionPort", electionPort);
@@ -55,7 +55,7 @@ public record EmbeddedConfig(
     public EmbeddedConfig {
         peers = List.copyOf(peers);
         if (peers.size() != 1 && peers.size() != 3 && peers.size() != 5) {
-            throw new IllegalArgumentException("an ensemble has 1, 3 or 5 servers, was " + peers.size());
+            throw new IllegalArgumentException("an ensemble must have 1, 3 or 5 servers, was " + peers.size());
         }
         Set<Integer> ids = new HashSet<>();
         for (Peer peer : peers) {

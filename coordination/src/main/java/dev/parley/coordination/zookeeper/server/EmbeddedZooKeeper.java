@@ -149,7 +149,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("detail", describe(damage.get()))
                     .addKeyValue("set_aside", aside)
-                    .log("the data of this node's ZooKeeper is damaged; it gets that of the others");
+                    .log("this node's ZooKeeper data is damaged and will be copied from the other servers");
             setAside = Optional.of(aside);
         }
         prepare(config, memberships, firstFormation && setAside.isEmpty());
@@ -291,7 +291,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
 
     private void fault(String why) {
         if (!closed.get() && faultTold.compareAndSet(false, true)) {
-            onFault.accept("ZooKeeper gave up: " + why);
+            onFault.accept("ZooKeeper stopped after a fatal error: " + why);
         }
     }
 
@@ -309,7 +309,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     /** Everything that was acknowledged is on disk, so the server can begin anew from there when there is space. */
     private void startAgain(IOException failure) {
         LOG.error(
-                "event=zookeeper_disk_full why=\"{}\" effect=\"no writes until there is space\"", failure.getMessage());
+                "event=zookeeper_disk_full why=\"{}\" effect=\"writes are paused until space is available\"",
+                failure.getMessage());
         try {
             started.await();
             synchronized (this) {
@@ -329,7 +330,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
                     prepare(config, memberships, false);
                     diskFull.set(false);
                     server = startServer(config);
-                    LOG.atInfo().log("this node's ZooKeeper started again");
+                    LOG.atInfo().log("this node's ZooKeeper server restarted");
                 }
             }
         } catch (RuntimeException unexpected) {

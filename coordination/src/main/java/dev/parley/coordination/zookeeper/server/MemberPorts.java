@@ -64,7 +64,7 @@ final class MemberPorts {
             Thread.sleep(AGAIN_MILLIS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a port was taken", interrupted);
+            throw new IllegalStateException("interrupted while waiting for a port to become free", interrupted);
         }
     }
 }

@@ -173,7 +173,7 @@ final class QuorumMember implements Server {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         } catch (QuorumPeerConfig.ConfigException invalid) {
-            throw new IllegalArgumentException("ZooKeeper refuses its settings: " + invalid.getMessage(), invalid);
+            throw new IllegalArgumentException("ZooKeeper rejected its settings: " + invalid.getMessage(), invalid);
         }
         Main main = new Main(config, storage, memberships, quorumCheck);
         Thread thread =

@@ -156,7 +156,8 @@ class ReconfigurablePeer extends QuorumPeer {
         try {
             return configFromString(membership.text().replace(',', '\n'));
         } catch (IOException | ConfigException invalid) {
-            throw new IllegalStateException("ZooKeeper refuses the stored voters " + membership.text(), invalid);
+            throw new IllegalStateException(
+                    "ZooKeeper rejected the stored list of voters " + membership.text(), invalid);
         }
     }
 }

@@ -41,7 +41,7 @@ public final class ServerStartException extends RuntimeException {
 
     static ServerStartException portTaken(int port, Throwable cause) {
         return new ServerStartException(
-                Obstacle.PORT_TAKEN, "port " + port + ", which the embedded ZooKeeper wants, is taken", cause);
+                Obstacle.PORT_TAKEN, "port " + port + " for the embedded ZooKeeper is already in use", cause);
     }
 
     static ServerStartException of(EmbeddedConfig config, Throwable failure) {
@@ -56,7 +56,7 @@ public final class ServerStartException extends RuntimeException {
                     ? portTaken(config.clientPort(), failure)
                     : new ServerStartException(
                             Obstacle.ADDRESS,
-                            "the embedded ZooKeeper cannot listen at " + config.clientHost() + ":" + config.clientPort()
+                            "the embedded ZooKeeper cannot listen on " + config.clientHost() + ":" + config.clientPort()
                                     + " (" + bind.get().getMessage() + ")",
                             failure);
         }
@@ -64,7 +64,7 @@ public final class ServerStartException extends RuntimeException {
                 || first(causes, UnresolvedAddressException.class).isPresent()) {
             return new ServerStartException(
                     Obstacle.ADDRESS,
-                    "no address is known for " + config.clientHost() + ", where the embedded ZooKeeper is to listen",
+                    "cannot resolve " + config.clientHost() + ", the listen address of the embedded ZooKeeper",
                     failure);
         }
         Throwable root = causes.getLast();

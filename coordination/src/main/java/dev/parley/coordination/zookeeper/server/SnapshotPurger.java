@@ -38,7 +38,7 @@ final class SnapshotPurger implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("directory", dataDir)
                     .setCause(failure)
-                    .log("old files of ZooKeeper could not be deleted");
+                    .log("could not delete old ZooKeeper snapshots and transaction logs");
         }
     }
 

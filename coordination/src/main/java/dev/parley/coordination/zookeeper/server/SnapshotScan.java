@@ -77,11 +77,14 @@ final class SnapshotScan {
         }
         if (whole.isEmpty() && (logs.isEmpty() || !isFirst(TransactionLogScan.firstZxid(logs.getFirst())))) {
             Path missed = damaged.isEmpty() ? logs.getFirst() : damaged.getFirst();
-            return new Start.Impossible(damaged, damage(missed, "no snapshot before it is whole"));
+            return new Start.Impossible(damaged, damage(missed, "no intact snapshot precedes this file"));
         }
         if (!goOn(logs, from, to)) {
             return new Start.Impossible(
-                    damaged, damage(damaged.getFirst(), "it is not whole, and the logs do not hold what it held"));
+                    damaged,
+                    damage(
+                            damaged.getFirst(),
+                            "the snapshot is damaged and cannot be rebuilt from the transaction logs"));
         }
         return whole.isPresent() ? new Start.Usual(damaged) : new Start.FromTheFirstTransaction(damaged);
     }

@@ -59,7 +59,8 @@ final class TransactionLogScan {
         for (Path log : logsIn(directory).reversed()) {
             LogScanResult verdict = scan(log);
             if (wentOn && verdict instanceof LogScanResult.TornTail(Path file, long offset)) {
-                verdict = new LogScanResult.Damaged(file, offset, "it ends there, but a later log goes on");
+                verdict = new LogScanResult.Damaged(
+                        file, offset, "the log is truncated here, but a later log has more records");
             }
             if (!(verdict instanceof LogScanResult.Clean)) {
                 verdicts.addFirst(verdict);
@@ -137,7 +138,7 @@ final class TransactionLogScan {
         byte[] magic = new byte[4];
         bytes.get(0, magic);
         if (!new String(magic, US_ASCII).equals("ZKLG") || bytes.getInt(4) != 2) {
-            return new LogScanResult.Damaged(log, 0, "the file does not begin as a transaction log");
+            return new LogScanResult.Damaged(log, 0, "the file has no valid transaction log header");
         }
         int offset = HEADER_BYTES;
         while (offset < size) {
@@ -157,21 +158,23 @@ final class TransactionLogScan {
         }
         for (int later = offset + 1; later < bytes.limit() - RECORD_HEAD_BYTES; later++) {
             if (endOfWholeRecord(bytes, later) >= 0) {
-                return new LogScanResult.Damaged(log, offset, "a whole record follows at " + later);
+                return new LogScanResult.Damaged(
+                        log, offset, "a damaged record is followed by an intact record at byte " + later);
             }
         }
         int length = offset + RECORD_HEAD_BYTES <= bytes.limit() ? bytes.getInt(offset + 8) : 0;
         int end = lastWritten(bytes, offset);
         boolean lengthFits = length >= CONTENT_BYTES_MIN && length <= JvmSettings.PACKET_BYTES_MAX * 2;
         if (lengthFits && end > offset + RECORD_HEAD_BYTES + (long) length + 1) {
-            return new LogScanResult.Damaged(log, offset, "more than one record's bytes follow");
+            return new LogScanResult.Damaged(log, offset, "a damaged record is followed by more data");
         }
         boolean reachesItsEnd = lengthFits && end == offset + RECORD_HEAD_BYTES + length + 1;
         if (reachesItsEnd && !hasBlankSector(bytes, offset, end)) {
-            return new LogScanResult.Damaged(log, offset, "the last record was written whole, and changed since");
+            return new LogScanResult.Damaged(
+                    log, offset, "the last record was written completely, but was corrupted later");
         }
         if (bytes.get(end - 1) == RECORD_END && wasLength(bytes, offset, end)) {
-            return new LogScanResult.Damaged(log, offset, "the last record is whole but for its length");
+            return new LogScanResult.Damaged(log, offset, "the length field of the last record is damaged");
         }
         return new LogScanResult.TornTail(log, offset);
     }

@@ -184,7 +184,7 @@ final class ZooKeeperDirectory {
             Path aside = hide(snapshot, "damaged");
             LOG.atWarn()
                     .addKeyValue("set_aside", aside)
-                    .log("a snapshot of ZooKeeper is damaged; the logs are read instead");
+                    .log("a ZooKeeper snapshot is damaged; replaying the transaction logs instead");
         }
         if (start instanceof SnapshotScan.Start.FromTheFirstTransaction) {
             // ZooKeeper reads no log without a snapshot, and the one that the logs begin with is that of an empty tree.

@@ -37,10 +37,10 @@ public sealed interface ChangeStep {
             return new Done();
         }
         if (change.promoted().isPresent() && joining.isEmpty()) {
-            return new Refuse(change.promoted().get() + " already votes");
+            return new Refuse(change.promoted().get() + " is already a voter");
         }
         if (change.demoted().isPresent() && leaving.isEmpty()) {
-            return new Refuse(change.demoted().get() + " does not vote");
+            return new Refuse(change.demoted().get() + " is not a voter");
         }
         if (joining.isPresent() && !liveNodes.contains(joining.get())) {
             return new Refuse(joining.get() + " is down");
@@ -63,14 +63,14 @@ public sealed interface ChangeStep {
 
     private static Optional<String> objectionTo(VoterCount after) {
         if (after.total() == 0) {
-            return Optional.of("the last voter must keep its vote");
+            return Optional.of("the last voter cannot be demoted");
         }
         if (after.total() > VOTERS_MAX) {
-            return Optional.of("an ensemble has at most " + VOTERS_MAX + " voters");
+            return Optional.of("a cluster can have at most " + VOTERS_MAX + " voters");
         }
         if (!after.hasMajority()) {
             return Optional.of("only " + after.live() + " of " + after.total()
-                    + " voters would be up, which is no majority; down: " + String.join(", ", after.missing()));
+                    + " voters would be up, which is not a majority; down: " + String.join(", ", after.missing()));
         }
         return Optional.empty();
     }
@@ -79,11 +79,11 @@ public sealed interface ChangeStep {
         if (view.isStandalone()) {
             return waitFor(
                     view.server(view.membership().voters().getFirst().id()),
-                    "the only voter does not accept other servers yet");
+                    "the only voter does not accept connections from other servers yet");
         }
         Optional<ServerRecord> server = view.serverOf(node);
         if (server.isEmpty() && view.nextServerId().isEmpty()) {
-            return new Refuse("the cluster has used all server ids");
+            return new Refuse("the cluster has run out of ZooKeeper server ids");
         }
         if (server.isEmpty() || !server.get().serving()) {
             return waitFor(server, node + " has not caught up with the voters yet");
@@ -91,8 +91,8 @@ public sealed interface ChangeStep {
         Peer added = server.get().peer();
         for (Peer voter : staying) {
             if (voter.host().equals(added.host()) && voter.electionPort() == added.electionPort()) {
-                return new Refuse(node + " has the address of " + ServerRecord.nameOf(voter.id())
-                        + ", which it can only replace");
+                return new Refuse(node + " has the same address as " + ServerRecord.nameOf(voter.id())
+                        + ", so it can only replace that voter");
             }
         }
         List<Peer> voters = new ArrayList<>(staying);

@@ -111,7 +111,7 @@ public final class EnsembleRegistry {
                 .completeOnTimeout(Code.OPERATIONTIMEOUT, RECONFIGURE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
         if (result != Code.OK) {
-            LOG.atInfo().addKeyValue("result", result).log("ZooKeeper has not confirmed the change of the voters");
+            LOG.atInfo().addKeyValue("result", result).log("ZooKeeper has not confirmed the voter change");
         }
     }
 
@@ -149,7 +149,7 @@ public final class EnsembleRegistry {
 
     private <T> T call(Call<T> call) throws IOException {
         if (!connection.isConnected()) {
-            throw new IOException("ZooKeeper is not connected");
+            throw new IOException("this node is not connected to ZooKeeper");
         }
         try {
             return call.with(connection.curator().getZookeeperClient().getZooKeeper());

@@ -92,7 +92,7 @@ class CallbackKindTest {
         serve(body -> Answer.of(200, "{\"lease\":\"12\"}"));
         RunningProcess process = start(30_000);
         leases.remove(12L);
-        assertEquals(new InstanceExit.Failed("its lease 12 ended"), exit(process));
+        assertEquals(new InstanceExit.Failed("the service's lease 12 expired or was revoked"), exit(process));
     }
 
     @Test
@@ -110,18 +110,18 @@ class CallbackKindTest {
     void withoutALeaseOrAGoodAnswerItHasNotStarted() {
         serve(body -> Answer.of(200, "{\"lease\":\"never granted\"}"));
         assertEquals(
-                "the service answered 200 without a lease",
+                "the service responded with status 200 but returned no lease",
                 assertThrows(StartFault.class, () -> start(30_000)).getMessage());
         assertTrue(service.told().getLast().contains("stop"), "it may have started all the same");
         service.close();
         serve(body -> Answer.of(503, "{\"lease\":\"12\"}"));
         assertEquals(
-                "the service answered 503",
+                "the service responded with status 503",
                 assertThrows(StartFault.class, () -> start(30_000)).getMessage());
         service.close();
         serve(body -> Answer.of(200, "{\"lease\":\"99\"}"));
         assertEquals(
-                "there is no lease 99",
+                "lease 99 does not exist",
                 assertThrows(StartFault.class, () -> start(200)).getMessage());
     }
 
@@ -161,10 +161,10 @@ class CallbackKindTest {
                 System::nanoTime);
         assertEquals(List.of(), faults("http://a.example:8080/x"));
         assertEquals(List.of(), faults("https://B.example/"));
-        String rule = "must be on a host in this node's setting processes.callback-hosts, was ";
+        String rule = "must use a host that is listed in this node's setting processes.callback-hosts, was ";
         assertEquals(List.of(new Fault("/url", rule + "a.example:80")), faults("http://a.example/x"));
         assertEquals(
-                List.of(new Fault("/url", "must not be link-local, was 169.254.169.254")),
+                List.of(new Fault("/url", "must not be a link-local address, was 169.254.169.254")),
                 faults("http://169.254.169.254/latest"));
         try (var notAllowed = new TestService(body -> Answer.of(200, ""))) {
             assertEquals(List.of(new Fault("/url", rule + notAllowed.host())), faults(notAllowed.url()));
@@ -194,7 +194,7 @@ class CallbackKindTest {
         assertFalse(process.exit().toCompletableFuture().isDone());
         assertTrue(service.told().size() >= 2);
         process.kill();
-        assertEquals(new InstanceExit.Failed("given up: it did not answer its stop"), exit(process));
+        assertEquals(new InstanceExit.Failed("the service did not confirm the stop request in time"), exit(process));
     }
 
     @Test

@@ -30,9 +30,9 @@ class AllowedCommandTest {
     void everyPlaceMustBeFilledAndNothingElse() {
         assertEquals(
                 List.of(
-                        new Fault("/p/file", "must not make an argument begin with -"),
-                        new Fault("/p/height", "must be given"),
-                        new Fault("/p/a~1b", "is no parameter of the command resize")),
+                        new Fault("/p/file", "must not produce an argument that starts with -"),
+                        new Fault("/p/height", "is required"),
+                        new Fault("/p/a~1b", "is not a parameter of the command resize")),
                 RESIZE.faults("/p", Map.of("width", "-1", "file", "-rf", "a/b", "x")));
         assertEquals(List.of(), RESIZE.faults("/p", Map.of("width", "-1", "height", "2", "file", "f")));
         assertEquals(

@@ -147,7 +147,7 @@ class CommandProcessTest {
     void howAProgramEndedIsTold() {
         assertEquals(new InstanceExit.Failed("exit status 3"), exit(shell("exit 3")));
         assertEquals(new InstanceExit.Failed("exit status 255"), exit(shell("exit 255")));
-        assertEquals(new InstanceExit.Failed("ended by signal 15"), exit(shell("kill -TERM $$")));
+        assertEquals(new InstanceExit.Failed("terminated by signal 15"), exit(shell("kill -TERM $$")));
         assertEquals(new InstanceExit.Failed("exit status 127"), exit(start("{\"command\":\"missing\"}")));
     }
 
@@ -156,7 +156,7 @@ class CommandProcessTest {
         assertEquals(
                 List.of(new Fault("/command", "is not listed in this node's setting processes.commands: rm")),
                 kind.faults("{\"command\":\"rm\"}"));
-        assertEquals(List.of(new Fault("/parameters/script", "must be given")), kind.faults("{\"command\":\"shell\"}"));
+        assertEquals(List.of(new Fault("/parameters/script", "is required")), kind.faults("{\"command\":\"shell\"}"));
         assertThrows(StartFault.class, () -> start("{\"command\":\"rm\"}"));
     }
 
@@ -176,7 +176,7 @@ class CommandProcessTest {
         process.stop(Duration.ofMillis(200));
         assertFalse(process.exit().toCompletableFuture().isDone(), "it ignores SIGTERM");
         process.kill();
-        assertEquals(new InstanceExit.Failed("ended by signal 9"), exit(process));
+        assertEquals(new InstanceExit.Failed("terminated by signal 9"), exit(process));
         awaitEnd(family);
     }
 
@@ -195,7 +195,7 @@ class CommandProcessTest {
                 ProcessHandle.of(family.getFirst()).orElseThrow().parent().orElseThrow();
         assertTrue(guard.pid() != ProcessHandle.current().pid());
         guard.destroyForcibly();
-        assertEquals(new InstanceExit.Failed("ended by signal 9"), exit(process));
+        assertEquals(new InstanceExit.Failed("terminated by signal 9"), exit(process));
         awaitEnd(family);
     }
 

@@ -33,8 +33,9 @@ class OtherUserTest {
     private static final String NAME = "parley-" + ProcessHandle.current().pid();
 
     private static final String MAY_NOT =
-            "but this node may not run programs as another user (setpriv: setresuid failed: Operation not permitted); start"
-                    + " it as root or with CAP_SETUID, CAP_SETGID, CAP_CHOWN and CAP_KILL, or leave the setting out";
+            "but this node may not run programs as another user (setpriv: setresuid failed: Operation"
+                    + " not permitted); start the node as root or with CAP_SETUID, CAP_SETGID, CAP_CHOWN and"
+                    + " CAP_KILL, or remove the setting";
 
     @TempDir
     Path directory;
@@ -87,29 +88,32 @@ class OtherUserTest {
     @Test
     void whoIsUnknownIsRefusedWithWhatToDo() {
         assertEquals(
-                "names the user no-such-user, whom this machine does not know; correct the name, or make the user",
+                "refers to the user no-such-user, who does not exist on this machine; correct the name,"
+                        + " or create the user",
                 refusal("no-such-user"));
         assertEquals(
-                "names the group no-such-group, which this machine does not know; correct it, or make the group",
+                "refers to the group no-such-group, which does not exist on this machine; correct the"
+                        + " name, or create the group",
                 refusal("root:no-such-group"));
         assertEquals(
-                "names the user 3999999999, whom this machine does not know; add a group, as in 3999999999:3999999999",
+                "refers to the user 3999999999, who does not exist on this machine; add a group, as in"
+                        + " 3999999999:3999999999",
                 refusal("3999999999"));
         // Which would mean "no change", and so root.
-        assertTrue(refusal("4294967295:1").startsWith("names the user 4294967295, whom"));
+        assertTrue(refusal("4294967295:1").startsWith("refers to the user 4294967295, who does not exist"));
     }
 
     @Test
     void whoCanReadTheDataOfTheNodeIsRefused() throws UnusableUser, IOException {
         assertEquals(
-                "is root, who can read this node's data; name neither root nor the node's own user",
+                "is root, who can read this node's data; choose a user other than root and the node's own user",
                 refusal(ProgramUser.find("root")));
         Files.setPosixFilePermissions(directory.resolve("data"), PosixFilePermissions.fromString("rwxr-xr-x"));
         assertEquals(
                 "is 3999999999:3999999999, "
                         + (IS_ROOT
                                 ? "who can read " + directory.resolve("data")
-                                        + "; give that directory to the node's user"
+                                        + "; make the node's user the owner of that directory"
                                 : MAY_NOT),
                 refusal(ProgramUser.find("3999999999:3999999999")));
     }
@@ -172,7 +176,7 @@ class OtherUserTest {
                     .map(pid -> ProcessHandle.of(Long.parseLong(pid)).orElseThrow())
                     .toList();
             family.getFirst().parent().orElseThrow().destroyForcibly();
-            assertEquals(new InstanceExit.Failed("ended by signal 9"), exit(process));
+            assertEquals(new InstanceExit.Failed("terminated by signal 9"), exit(process));
             await().atMost(LONG).until(() -> family.stream().noneMatch(ProcessHandle::isAlive));
         }
     }

@@ -47,7 +47,7 @@ class RestartsTest {
         }
         assertEquals(List.of(100L, 200L, 400L, 800L, 1600L), pauses);
         assertEquals(
-                new Next.Failed("exit status 1; and it had been restarted 5 times within 30000 ms"),
+                new Next.Failed("exit status 1; reached the restart limit of 5 within 30000 ms"),
                 restarts.ended(CRASH, now));
     }
 

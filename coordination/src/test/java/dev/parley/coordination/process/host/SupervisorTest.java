@@ -128,7 +128,7 @@ class SupervisorTest {
     void aCrashLoopEndsInFailureAndIsLeftAlone() {
         kind.crashAtOnce = true;
         supervisor.start(assignment("loop", RestartPolicy.PERMANENT, 2), TestProcesses.NO_EFFECTS);
-        String limit = "; and it had been restarted 2 times within 2000 ms";
+        String limit = "; reached the restart limit of 2 within 2000 ms";
         awaitChanges(
                 "loop",
                 new Starting(0),
@@ -153,7 +153,7 @@ class SupervisorTest {
                 new Starting(0),
                 new Ended(1, "did not start: no such program"),
                 new Starting(1),
-                new Failed(1, "did not start: no such program; and it had been restarted 1 times within 2000 ms"));
+                new Failed(1, "did not start: no such program; reached the restart limit of 1 within 2000 ms"));
     }
 
     @Test
@@ -170,7 +170,7 @@ class SupervisorTest {
         supervisor.start(
                 TestProcesses.assignment("a", "unheard-of", "{}", 7, RestartPolicy.TEMPORARY),
                 TestProcesses.NO_EFFECTS);
-        awaitChanges("a", new Starting(0), new Failed(0, "this node has no kind unheard-of"));
+        awaitChanges("a", new Starting(0), new Failed(0, "the process kind unheard-of is not installed on this node"));
     }
 
     @Test
@@ -346,7 +346,8 @@ class SupervisorTest {
         await().atMost(LONG).until(() -> lines.size() >= 4);
         following.close();
         assertEquals(
-                List.of("parley placed here with token 7", "out hello", "parley runs", "parley finished").stream()
+                List.of("parley assigned to this node with token 7", "out hello", "parley running", "parley finished")
+                        .stream()
                         .sorted()
                         .toList(),
                 lines.stream()

@@ -81,9 +81,9 @@ class HeartbeatTest {
         assertEquals(List.of(), kind.faults("{\"key\":\"a\"}"));
         assertEquals(
                 List.of(
-                        new Fault("/key", "must be given"),
+                        new Fault("/key", "is required"),
                         new Fault("/interval_ms", "must be a whole number from 10 to 3600000"),
-                        new Fault("/colour", "is not known; there are key, interval_ms")),
+                        new Fault("/colour", "is not a known field; the valid fields are key, interval_ms")),
                 kind.faults("{\"interval_ms\":1.5,\"colour\":\"red\"}"));
         assertEquals("must be a JSON object", kind.faults("[]").getFirst().rule());
         assertEquals("must be a JSON object", kind.faults("{").getFirst().rule());

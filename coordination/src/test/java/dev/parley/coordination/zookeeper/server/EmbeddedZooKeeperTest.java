@@ -178,7 +178,7 @@ final class EmbeddedZooKeeperTest {
             Files.move(data().resolve("version-2"), data().resolve("gone"));
             try (EnsembleConnection connection =
                     EnsembleConnection.open(new Ensemble.External(server.connectString()), TestConnections.CONFIG)) {
-                assertTrue(fault.get(20, TimeUnit.SECONDS).startsWith("ZooKeeper gave up"));
+                assertTrue(fault.get(20, TimeUnit.SECONDS).startsWith("ZooKeeper stopped after a fatal error"));
                 assertFalse(connection.isConnected());
             }
         }
@@ -272,7 +272,7 @@ final class EmbeddedZooKeeperTest {
         try (var taken = new ServerSocket(election, 1, InetAddress.getLoopbackAddress())) {
             ServerStartException refused = assertThrows(
                     ServerStartException.class, () -> TestServers.start(members.getFirst(), true), taken::toString);
-            assertEquals("port " + election + ", which the embedded ZooKeeper wants, is taken", refused.getMessage());
+            assertEquals("port " + election + " for the embedded ZooKeeper is already in use", refused.getMessage());
         }
     }
 

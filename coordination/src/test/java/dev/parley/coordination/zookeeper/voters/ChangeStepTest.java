@@ -40,7 +40,7 @@ final class ChangeStepTest {
     @Test
     void aChangeThatLeavesNoLiveMajorityNamesTheMissingNodes() {
         assertEquals(
-                new Refuse("only 2 of 4 voters would be up, which is no majority; down: n4, n5"),
+                new Refuse("only 2 of 4 voters would be up, which is not a majority; down: n4, n5"),
                 ChangeStep.next(demote("n1"), view(5, 5), nodes(3)));
         assertEquals(new Refuse("n4 is down"), ChangeStep.next(promote("n4"), view(3, 4), nodes(3)));
     }
@@ -48,12 +48,13 @@ final class ChangeStepTest {
     @Test
     void changesThatMakeNoSenseAreRefused() {
         assertEquals(
-                new Refuse("the last voter must keep its vote"), ChangeStep.next(demote("n1"), view(1, 2), nodes(2)));
+                new Refuse("the last voter cannot be demoted"), ChangeStep.next(demote("n1"), view(1, 2), nodes(2)));
         assertEquals(
-                new Refuse("an ensemble has at most 7 voters"), ChangeStep.next(promote("n8"), view(7, 8), nodes(8)));
-        assertEquals(new Refuse("n5 does not vote"), ChangeStep.next(replace("n5", "n4"), view(3, 5), nodes(5)));
+                new Refuse("a cluster can have at most 7 voters"),
+                ChangeStep.next(promote("n8"), view(7, 8), nodes(8)));
+        assertEquals(new Refuse("n5 is not a voter"), ChangeStep.next(replace("n5", "n4"), view(3, 5), nodes(5)));
         assertEquals(
-                new Refuse("the cluster has used all server ids"),
+                new Refuse("the cluster has run out of ZooKeeper server ids"),
                 ChangeStep.next(promote("n4"), threeAnd(server(255)), nodes(4)));
     }
 
@@ -75,7 +76,7 @@ final class ChangeStepTest {
                 Optional.empty());
 
         assertEquals(
-                new Wait("the only voter does not accept other servers yet"),
+                new Wait("the only voter does not accept connections from other servers yet"),
                 ChangeStep.next(promote("n2"), standalone, nodes(2)));
     }
 
