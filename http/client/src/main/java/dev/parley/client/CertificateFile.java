@@ -183,7 +183,7 @@ final class CertificateFile {
     }
 
     private static PrivateKey generate(byte[] pkcs8) throws GeneralSecurityException {
-        var failure = new GeneralSecurityException("no algorithm takes the key");
+        var failure = new GeneralSecurityException("the key's algorithm is not supported");
         for (String algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
@@ -211,7 +211,8 @@ final class CertificateFile {
 
     private String passwordProblem() {
         return password.isEmpty()
-                ? "it is encrypted; name a file with its password in PARLEY_CERTIFICATE_PASSWORD_FILE or withCertificatePasswordFile"
+                ? "it is encrypted; specify its password file with PARLEY_CERTIFICATE_PASSWORD_FILE or"
+                        + " withCertificatePasswordFile"
                 : "the password is wrong, or the file is damaged";
     }
 

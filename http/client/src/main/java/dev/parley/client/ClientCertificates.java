@@ -102,7 +102,7 @@ record ClientCertificates(
         Optional<X509Certificate> next =
                 all.stream().filter(candidate -> belongTogether(key, candidate)).max(usefulness);
         if (next.isEmpty()) {
-            throw new GeneralSecurityException("none of its certificates belongs to the private key");
+            throw new GeneralSecurityException("none of its certificates matches the private key");
         }
         List<X509Certificate> chain = new ArrayList<>();
         while (next.isPresent()) {

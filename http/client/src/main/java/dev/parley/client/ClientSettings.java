@@ -56,7 +56,7 @@ public final class ClientSettings {
      */
     public static ClientSettings of(String... endpoints) {
         if (endpoints.length == 0) {
-            throw new IllegalArgumentException("name at least one node");
+            throw new IllegalArgumentException("at least one endpoint is required");
         }
         return new ClientSettings(
                 Arrays.stream(endpoints).map(ClientSettings::endpoint).toList(),
@@ -108,9 +108,11 @@ public final class ClientSettings {
             // Refused below.
         }
         String hint = text.contains("_")
-                ? "; Java's HTTP client cannot reach a host whose name has an underscore, so use an alias or the address"
+                ? "; Java's HTTP client cannot reach a host whose name contains an underscore, so use an"
+                        + " alias or the IP address"
                 : "";
-        throw new IllegalArgumentException("a node must be a URL such as " + ENDPOINT_DEFAULT + ", was " + text + hint);
+        throw new IllegalArgumentException(
+                "an endpoint must be a URL such as " + ENDPOINT_DEFAULT + ", was " + text + hint);
     }
 
     private static String hostName() {
@@ -167,8 +169,9 @@ public final class ClientSettings {
      */
     public ClientSettings withName(String instance) {
         if (!NAME.matcher(instance).matches()) {
-            throw new IllegalArgumentException("a name has up to 128 letters, digits, dots, dashes and underscores and"
-                    + " starts with a letter or digit, was " + instance);
+            throw new IllegalArgumentException(
+                    "the instance name must be 1 to 128 letters, digits, dots, dashes or underscores, starting"
+                            + " with a letter or digit, was " + instance);
         }
         return new ClientSettings(endpoints, files, instance, labels, timeout, lockTtl, cache);
     }
@@ -182,7 +185,8 @@ public final class ClientSettings {
     public ClientSettings withLabel(String label, String value) {
         if (!LABEL.matcher(label).matches() || !NAME.matcher(value).matches()) {
             throw new IllegalArgumentException(
-                    "labels and their values follow the rules of a name, was " + label + "=" + value);
+                    "a label and its value must each be 1 to 128 letters, digits, dots, dashes or"
+                            + " underscores, starting with a letter or digit, was " + label + "=" + value);
         }
         Map<String, String> more = new TreeMap<>(labels);
         more.put(label, value);
@@ -205,7 +209,7 @@ public final class ClientSettings {
      * @param ttl 3 s to 24 h
      */
     public ClientSettings withLockTtl(Duration ttl) {
-        require("the ttl of locks", ttl, Duration.ofSeconds(3), Duration.ofHours(24));
+        require("the lock TTL", ttl, Duration.ofSeconds(3), Duration.ofHours(24));
         return new ClientSettings(endpoints, files, name, labels, timeout, ttl, cache);
     }
 

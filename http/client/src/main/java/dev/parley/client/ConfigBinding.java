@@ -163,7 +163,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
             recordVerdicts(current, rejectedScopes);
             boolean recovered = fallBackTo(
                     cached.filter(state -> !state.fragments().equals(current.fragments())),
-                    "the current one was rejected");
+                    "the current revision was rejected");
             if (!recovered) {
                 throw refusal;
             }
@@ -217,9 +217,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
             } catch (ParleyException failure) {
                 deleteCacheIfDenied(failure);
                 if (!closed && (connected || (failure.isDenied() && !denied))) {
-                    LOG.log(
-                            Level.WARNING,
-                            "cannot follow the changes of " + source.name() + ": " + failure.getMessage());
+                    LOG.log(Level.WARNING, "cannot watch " + source.name() + " for changes: " + failure.getMessage());
                 }
                 connected = false;
                 denied = failure.isDenied();

@@ -43,7 +43,10 @@ final class CurrentHttpClient {
             try {
                 client = build(files, builders.get());
             } catch (IllegalArgumentException unusable) {
-                LOG.log(Level.WARNING, "the previous certificates stay in use: {0}", unusable.getMessage());
+                LOG.log(
+                        Level.WARNING,
+                        "cannot load the new certificates, so the previous ones remain in use: {0}",
+                        unusable.getMessage());
             }
             current = new Built(version, client);
         }

@@ -26,13 +26,13 @@ record DerValue(int tag, byte[] content) {
             if (length >= 0x80) {
                 int bytes = (int) length - 0x80;
                 if (bytes == 0 || bytes > 4) {
-                    throw new IllegalArgumentException("it is not DER");
+                    throw new IllegalArgumentException("the data is not valid DER");
                 }
                 length = new BigInteger(1, der, at, bytes).longValue();
                 at += bytes;
             }
             if (length > der.length - at) {
-                throw new IllegalArgumentException("it is incomplete");
+                throw new IllegalArgumentException("the DER data is truncated");
             }
             values.add(new DerValue(tag, Arrays.copyOfRange(der, at, at + (int) length)));
             at += (int) length;

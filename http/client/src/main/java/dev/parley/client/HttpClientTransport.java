@@ -98,9 +98,11 @@ final class HttpClientTransport implements NodeTransport {
         public String describe(IOException failure) {
             boolean isLate = failure instanceof SocketTimeoutException;
             if (cancelIfUnsent()) {
-                return "no connection to " + node + (isLate ? " in time" : " (" + failure + ")");
+                return "could not connect to " + node + (isLate ? " in time" : " (" + failure + ")");
             }
-            return isLate ? node + " did not answer in time" : "the connection to " + node + " broke (" + failure + ")";
+            return isLate
+                    ? node + " did not respond in time"
+                    : "the connection to " + node + " was lost (" + failure + ")";
         }
 
         @Override
@@ -137,6 +139,6 @@ final class HttpClientTransport implements NodeTransport {
             throw new ParleyException(Outcome.NOT_APPLIED, "the access file cannot be read (" + unreadable + ")");
         }
         throw new ParleyException(
-                Outcome.NOT_APPLIED, file + " must hold one line: " + beginning + "Bearer parley_…, or a JWT");
+                Outcome.NOT_APPLIED, file + " must contain one line: " + beginning + "Bearer parley_…, or a JWT");
     }
 }

@@ -31,7 +31,7 @@ public sealed interface Keys {
 
     private static void requireText(String bound) {
         if (bound.isEmpty()) {
-            throw new IllegalArgumentException("a prefix or bound of keys must not be empty");
+            throw new IllegalArgumentException("a key prefix or range bound must not be empty");
         }
     }
 }

@@ -17,7 +17,8 @@ record NodeReply(int status, HttpHeaders headers, byte[] body) {
         JsonNode read = parsed(body);
         if (read.isMissingNode()) {
             throw new ParleyException(
-                    Outcome.APPLIED, "what answered with status " + status + " is no node: its answer is not JSON");
+                    Outcome.APPLIED,
+                    "the server is not a Parley node: its response (status " + status + ") is not JSON");
         }
         return read;
     }

@@ -39,7 +39,8 @@ public final class ParleyException extends RuntimeException {
         Outcome outcome = failure.isInDoubt() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
         String message = String.valueOf(failure.getMessage());
         if (failure.isTemporary()) {
-            return new ParleyException(outcome, "no node served in time: " + message, MissingNode.getInstance(), 503);
+            return new ParleyException(
+                    outcome, "no node completed the request in time: " + message, MissingNode.getInstance(), 503);
         }
         return failure.rejection()
                 .map(refusal -> new ParleyException(outcome, message, refusal.problem(), refusal.status()))

@@ -33,7 +33,7 @@ final class SendGate implements BodyPublisher {
     @Override
     public synchronized long contentLength() {
         if (closed) {
-            throw new IllegalStateException("the request was abandoned before it had a connection");
+            throw new IllegalStateException("the request was abandoned before a connection was established");
         }
         passed = true;
         return body.contentLength();

@@ -76,8 +76,12 @@ final class ExactTypesModule extends SimpleModule {
                 text -> ExactScalars.integer(text).longValueExact(),
                 long.class,
                 Long.class);
-        add("a number that a float holds without losing a digit", ExactScalars::toFloat, float.class, Float.class);
-        add("a number that a double holds without losing a digit", ExactScalars::toDouble, double.class, Double.class);
+        add("a number that fits in a float without losing precision", ExactScalars::toFloat, float.class, Float.class);
+        add(
+                "a number that fits in a double without losing precision",
+                ExactScalars::toDouble,
+                double.class,
+                Double.class);
         String digits = " of up to " + ExactScalars.DIGITS_MAX + " digits";
         add("a whole number" + digits, ExactScalars::integer, BigInteger.class);
         add("a number" + digits, ExactScalars::decimal, BigDecimal.class);

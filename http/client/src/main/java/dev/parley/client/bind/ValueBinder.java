@@ -84,7 +84,7 @@ public enum ValueBinder {
             String hint = missing.isEmpty() ? "" : " (" + String.join(", ", missing) + ": " + TreeShaper.NOT_SET + ")";
             return new IllegalArgumentException(message + hint, thrown);
         }
-        return new UnbindableValue(path, "the value does not fit its type");
+        return new UnbindableValue(path, "the value cannot be converted to the target type");
     }
 
     private static String path(JsonMappingException unfit) {

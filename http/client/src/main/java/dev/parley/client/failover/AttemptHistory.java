@@ -36,7 +36,7 @@ final class AttemptHistory {
                 throw new RequestFailure(
                         Reason.REFUSED, rejection.summary(), inDoubt && !answered.coversEarlierAttempts(), rejection);
             }
-            causes.put(node, node + " answered " + rejection.summary());
+            causes.put(node, node + " responded with " + rejection.summary());
         } else if (attempt instanceof Attempt.Unanswered unanswered) {
             causes.put(node, unanswered.description());
         }

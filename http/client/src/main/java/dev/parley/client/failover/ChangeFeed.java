@@ -71,7 +71,7 @@ public final class ChangeFeed implements AutoCloseable {
                     ? attempt == OPEN_ATTEMPTS
                     : System.nanoTime() - began > timeouts.total().toNanos()) {
                 throw new RequestFailure(
-                        RequestFailure.Reason.UNAVAILABLE, "no node began a watch in time", false, null);
+                        RequestFailure.Reason.UNAVAILABLE, "no node accepted the watch in time", false, null);
             }
         }
     }

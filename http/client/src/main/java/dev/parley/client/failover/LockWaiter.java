@@ -175,7 +175,7 @@ public final class LockWaiter {
             if (place != null && !ownsLease() && failure.isTemporary()) {
                 throw new RequestFailure(
                         failure.reason(),
-                        failure.getMessage() + "; the place in the queue may remain until its lease ends",
+                        failure.getMessage() + "; the request may stay in the lock's queue until its lease expires",
                         true,
                         null);
             }

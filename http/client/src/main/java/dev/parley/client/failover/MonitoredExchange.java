@@ -96,7 +96,7 @@ final class MonitoredExchange {
         List<URI> others = new ArrayList<>(failover.nodes());
         others.remove(node);
         return exchange.describe(failure) + "; "
-                + others.stream().map(URI::toString).collect(Collectors.joining(", ")) + " did not answer either";
+                + others.stream().map(URI::toString).collect(Collectors.joining(", ")) + " did not respond either";
     }
 
     private <T> T await(Callable<T> operation, Duration quiet, Duration timeout) throws IOException {
@@ -115,7 +115,7 @@ final class MonitoredExchange {
                     verdict = detector.check();
                 }
             }
-            throw new SocketTimeoutException("the node did not answer in time");
+            throw new SocketTimeoutException("the node did not respond in time");
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof IOException cause ? cause : new IOException(failure.getCause());
         } catch (CancellationException cancelled) {

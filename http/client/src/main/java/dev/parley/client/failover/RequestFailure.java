@@ -24,7 +24,7 @@ public final class RequestFailure extends RuntimeException {
     /** An error response. @param problem the body, or a missing node if the body is not JSON */
     public record Rejection(int status, byte[] body, JsonNode problem) {
         String summary() {
-            return status + " " + problem.path("title").asText("without a reason") + ": "
+            return status + " " + problem.path("title").asText("(no reason given)") + ": "
                     + problem.path("detail").asText("");
         }
     }
