@@ -2,8 +2,8 @@
 #   docker compose -f docker/compose.external.yaml up -d        (docker-compose with Debian's package)
 #   curl -X PUT 127.0.0.1:7071/v1/kv/greeting -d hello
 #   curl        127.0.0.1:7072/v1/kv/greeting
-# Access rights are off: the ports are published to this machine only. Set PARLEY_CLUSTER_SECRET to a text of your
-# own of at least 16 characters before anybody else can reach the network.
+# Access control is off, so the ports are published to this machine only. Set PARLEY_CLUSTER_SECRET to your own
+# secret of at least 16 characters before anyone else can reach the network.
 
 x-zookeeper: &zookeeper
   image: parley-zookeeper:${PARLEY_TAG:-latest}
@@ -30,7 +30,7 @@ x-environment: &environment
   PARLEY_CLUSTER_ID: compose-external
   PARLEY_CLUSTER_SECRET: ${PARLEY_CLUSTER_SECRET:-a-secret-for-trying-out-only}
   PARLEY_ZOOKEEPER_CONNECT: zk1:2181,zk2:2181,zk3:2181/parley
-  PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # nobody else is in this network
+  PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # the network is private to these containers
   PARLEY_JAVA_OPTIONS: ${PARLEY_JAVA_OPTIONS:-}
 
 services:

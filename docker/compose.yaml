@@ -3,8 +3,8 @@
 #   curl -X PUT 127.0.0.1:7071/v1/kv/greeting -d hello
 #   curl        127.0.0.1:7072/v1/kv/greeting
 # Two more nodes join, and become voters, with: docker compose -f docker/compose.yaml --profile five up -d
-# Access rights are off: the ports are published to this machine only. Set PARLEY_CLUSTER_SECRET to a text of your
-# own of at least 16 characters before anybody else can reach the network.
+# Access control is off, so the ports are published to this machine only. Set PARLEY_CLUSTER_SECRET to your own
+# secret of at least 16 characters before anyone else can reach the network.
 
 x-node: &node
   image: parley:${PARLEY_TAG:-latest}
@@ -16,8 +16,8 @@ x-node: &node
 x-environment: &environment
   PARLEY_CLUSTER_ID: compose
   PARLEY_CLUSTER_SECRET: ${PARLEY_CLUSTER_SECRET:-a-secret-for-trying-out-only}
-  PARLEY_CLUSTER_VOTERS: 5 # three nodes are three voters, and five nodes are five
-  PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # nobody else is in this network
+  PARLEY_CLUSTER_VOTERS: 5 # every node is a voter, in a cluster of three or five
+  PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # the network is private to these containers
   PARLEY_JAVA_OPTIONS: ${PARLEY_JAVA_OPTIONS:-}
 
 x-founder: &founder

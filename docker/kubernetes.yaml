@@ -1,13 +1,13 @@
 # Three nodes, each with a member of the embedded ZooKeeper ensemble, as a StatefulSet. The image is parley:latest, see
-# README.md; push it to where your nodes pull from.
+# README.md; push it to your cluster's registry.
 #   head -c 24 /dev/urandom | base64 | kubectl create secret generic parley --from-file=secret=/dev/stdin
 #   kubectl apply -f kubernetes.yaml
 #   kubectl port-forward svc/parley 7070
-# There is neither TLS nor authentication, which kubernetes/ has: the NetworkPolicy lets only the members in, and pods of any
+# For TLS and authentication, use kubernetes/ instead. Here, the NetworkPolicy admits only the members, and pods in any
 # namespace with the label parley-client=true.
 #
 # A pod's id and address come from its environment; the members find each other by the names of the headless service, which
-# stay the same while addresses change. When the name service fails a node goes on with the last answer it had.
+# stay the same while addresses change. If DNS fails, a node keeps using the last address that it resolved.
 apiVersion: v1
 kind: Service
 metadata:
@@ -24,7 +24,7 @@ spec:
     - {name: quorum, port: 2888}
     - {name: election, port: 3888}
 ---
-# For clients: only pods that are ready.
+# The service for clients, which routes only to ready pods.
 apiVersion: v1
 kind: Service
 metadata:
@@ -70,7 +70,7 @@ metadata:
 spec:
   serviceName: parley-members
   replicas: 3
-  # At once: none is ready before there is a quorum.
+  # Start all pods together, because no pod is ready until there is a quorum.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: parley}
@@ -78,12 +78,12 @@ spec:
     metadata:
       labels: {app: parley}
     spec:
-      # Otherwise the service above puts PARLEY_PORT and others into the environment, which no node takes for settings.
+      # Service links would add variables such as PARLEY_PORT, which are not valid node settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
       # Makes the pod's pause container process 1. It reaps the orphans of the node's programs, which the JVM would leave as zombies.
       shareProcessNamespace: true
-      # A stop takes at most 10 seconds.
+      # A node shuts down within 10 seconds.
       terminationGracePeriodSeconds: 15
       securityContext:
         runAsNonRoot: true
@@ -107,7 +107,7 @@ spec:
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
-          # The ensemble's server id is the pod's number and one. Pods beyond the three peers join them.
+          # The ensemble's server id is the pod's ordinal plus one. Pods beyond the three peers join them.
           command: ["/bin/sh", "-c"]
           args:
             - |
@@ -124,7 +124,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: PARLEY_HTTP_ADVERTISE_URL
               value: http://$(POD_NAME).parley-members:7070
-            # A pod that ends serves until every proxy knows.
+            # A terminating pod keeps serving until the proxies have stopped routing to it.
             - name: PARLEY_HTTP_STOP_DELAY
               value: 5s
             - name: PARLEY_CLUSTER_ID
@@ -144,13 +144,13 @@ spec:
             httpGet: {path: /livez, port: http}
             periodSeconds: 2
             failureThreshold: 60
-          # The process runs. That a quorum is missing is no reason to restart a node: it would not bring the others back.
+          # Checks only that the process is running, because restarting a node does not restore a lost quorum.
           livenessProbe:
             httpGet: {path: /livez, port: http}
             periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 6
-          # Linearizable reads and writes. For clients that are content with local ones: /readyz?consistency=stale
+          # Ready for linearizable reads and writes. If stale reads are enough, use /readyz?consistency=stale
           readinessProbe:
             httpGet: {path: /readyz, port: http}
             periodSeconds: 2

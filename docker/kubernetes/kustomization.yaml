@@ -1,4 +1,4 @@
-# A cluster of three nodes with TLS and rights, see ../README.md. It renders with: kubectl kustomize docker/kubernetes
+# A cluster of three nodes with TLS and access control; see ../README.md. Render it with: kubectl kustomize docker/kubernetes
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,4 +1,4 @@
-# Lets in the members, and pods of any namespace with the label parley-client=true.
+# Admits the members, and pods in any namespace with the label parley-client=true.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

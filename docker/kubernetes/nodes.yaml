@@ -6,7 +6,7 @@ metadata:
 spec:
   serviceName: parley-members
   replicas: 3
-  # At once: none is ready before there is a quorum.
+  # Start all pods together, because no pod is ready until there is a quorum.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: parley}
@@ -14,12 +14,12 @@ spec:
     metadata:
       labels: {app: parley}
     spec:
-      # Otherwise the service parley puts PARLEY_PORT and others into the environment, which no node takes for settings.
+      # Service links would add variables such as PARLEY_PORT, which are not valid node settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
       # Makes the pod's pause container process 1. It reaps the orphans of the node's programs, which the JVM would leave as zombies.
       shareProcessNamespace: true
-      # A stop takes at most 10 seconds.
+      # A node shuts down within 10 seconds.
       terminationGracePeriodSeconds: 15
       securityContext:
         runAsNonRoot: true
@@ -27,7 +27,7 @@ spec:
         runAsGroup: 7070
         fsGroup: 7070
         seccompProfile: {type: RuntimeDefault}
-      # Apart where the cluster allows it, so that a small one can run them, too.
+      # Spreading the pods is only a preference, so that a small Kubernetes cluster can still run them.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -61,7 +61,7 @@ spec:
               value: kubernetes
             - name: PARLEY_CLUSTER_SECRET_FILE
               value: /etc/parley/secret
-            # The first three pods found the cluster, and all others join it. Do not change this list when you scale.
+            # The first three pods create the cluster, and all others join it. Do not change this list when you scale.
             - name: PARLEY_ZOOKEEPER_EMBEDDED_PEERS
               value: >-
                 1=parley-0.parley-members:2888:3888:2181/7070,2=parley-1.parley-members:2888:3888:2181/7070,3=parley-2.parley-members:2888:3888:2181/7070
@@ -70,10 +70,10 @@ spec:
               value: "5"
             - name: PARLEY_HTTP_ADVERTISE_URL
               value: https://$(POD_NAME).parley-members:7070
-            # The names of the service for clients.
+            # The host names of the client service.
             - name: PARLEY_HTTP_HOSTS
               value: parley,parley.$(POD_NAMESPACE),parley.$(POD_NAMESPACE).svc,parley.$(POD_NAMESPACE).svc.cluster.local
-            # In place of a preStop hook: a pod that ends is not ready, but serves until every proxy knows.
+            # Replaces a preStop hook: a terminating pod keeps serving until the proxies have stopped routing to it.
             - name: PARLEY_HTTP_STOP_DELAY
               value: 5s
             - name: PARLEY_TLS_DIRECTORY
@@ -85,7 +85,7 @@ spec:
             - {name: zookeeper, containerPort: 2181}
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
-            # The same three for a pod that has joined and was promoted.
+            # The same three ports for a pod that has joined and was promoted.
             - {name: joined-zk, containerPort: 17070}
             - {name: joined-quorum, containerPort: 22070}
             - {name: joined-election, containerPort: 27070}
@@ -94,13 +94,13 @@ spec:
             httpGet: {path: /livez, port: http, scheme: HTTPS}
             periodSeconds: 2
             failureThreshold: 60
-          # The process runs. That a quorum is missing is no reason to restart a node: it would not bring the others back.
+          # Checks only that the process is running, because restarting a node does not restore a lost quorum.
           livenessProbe:
             httpGet: {path: /livez, port: http, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 6
-          # Linearizable reads and writes. For clients that are content with local ones: /readyz?consistency=stale
+          # Ready for linearizable reads and writes. If stale reads are enough, use /readyz?consistency=stale
           readinessProbe:
             httpGet: {path: /readyz, port: http, scheme: HTTPS}
             periodSeconds: 2

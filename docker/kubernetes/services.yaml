@@ -1,4 +1,4 @@
-# By these names the members find each other, such as parley-0.parley-members. They stay the same while addresses change.
+# Gives the members stable DNS names, such as parley-0.parley-members, which they use to find each other.
 apiVersion: v1
 kind: Service
 metadata:
@@ -18,7 +18,7 @@ spec:
     - {name: joined-quorum, port: 22070}
     - {name: joined-election, port: 27070}
 ---
-# For clients: only pods that are ready.
+# The service for clients, which routes only to ready pods.
 apiVersion: v1
 kind: Service
 metadata:

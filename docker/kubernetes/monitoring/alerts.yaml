@@ -1,4 +1,4 @@
-# What docs/operating/metrics.md says to watch.
+# The alerts that docs/operating/metrics.md recommends.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -16,34 +16,34 @@ spec:
         - alert: ParleyNotReady
           expr: parley_ready == 0
           for: 5m
-          annotations: {summary: "{{ $labels.pod }} serves no requests."}
+          annotations: {summary: "{{ $labels.pod }} is not ready to serve requests. Run parley doctor."}
         - alert: ParleyVoterDown
           expr: parley_voters_live < parley_voters
           for: 15m
-          annotations: {summary: "A voter is down; /v1/health of {{ $labels.pod }} names it."}
+          annotations: {summary: "A voter is down. See /v1/health on {{ $labels.pod }} for its name."}
         - alert: ParleyNoFailureTolerated
           expr: parley_failures_tolerated == 0 and parley_voters > 1
           for: 5m
-          annotations: {summary: "The failure of one more node can stop writes; parley doctor says why."}
+          annotations: {summary: "One more node failure could stop all writes. Run parley doctor for details."}
         - alert: ParleyHistoryConflict
           expr: parley_history_conflicts > 0
-          annotations: {summary: "{{ $labels.pod }} has met a node with a different history. Run parley doctor."}
+          annotations: {summary: "{{ $labels.pod }} has detected a node with a different history. Run parley doctor."}
         - alert: ParleyLogGrows
           # Half of log.bytes-max.
           expr: parley_log_live_bytes > 32 * 1024 * 1024
           for: 5m
-          annotations: {summary: "Too few nodes keep up. At twice this size of the log, writes are refused."}
+          annotations: {summary: "The replicated log is over half full because nodes are lagging. Writes are refused when it is full."}
         - alert: ParleyLags
           expr: parley_apply_lag_seconds > 5
           for: 1m
-          annotations: {summary: "{{ $labels.pod }} does not know whether it is current."}
+          annotations: {summary: "{{ $labels.pod }} may be lagging more than 5 seconds behind the cluster."}
         - alert: ParleyExposed
           expr: parley_exposed == 1
           for: 5m
-          annotations: {summary: "{{ $labels.pod }} takes plain text, or does not enforce rights."}
+          annotations: {summary: "{{ $labels.pod }} accepts unencrypted connections or does not enforce access control."}
         - alert: ParleyAuditIncomplete
           expr: increase(parley_audit_dropped_total[10m]) > 0
-          annotations: {summary: "Requests are missing in the audit log of {{ $labels.pod }}."}
+          annotations: {summary: "Requests are missing from the audit log of {{ $labels.pod }}."}
         - alert: ParleyCertificateExpires
           expr: parley_tls_expiry_seconds < 14 * 86400
           annotations: {summary: "The certificate of {{ $labels.pod }} expires within two weeks."}

@@ -31,12 +31,12 @@ final class LauncherTest {
 
     @Test
     void withoutASuitableJdkItSaysWhatIsThereAndWhatIsNeeded() throws Exception {
-        String needed = "; 21 or newer is needed";
+        String needed = "; JDK 21 or newer is required";
         assertEquals(
-                List.of("parley: PARLEY_JAVA_HOME is /nowhere, where there is no JDK" + needed),
+                List.of("parley: PARLEY_JAVA_HOME is /nowhere, which contains no JDK" + needed),
                 run(70, Map.of("PARLEY_JAVA_HOME", "/nowhere"), "dev"));
         assertEquals(
-                List.of("parley: PARLEY_JAVA_HOME is a JDK 17" + needed),
+                List.of("parley: PARLEY_JAVA_HOME points to JDK 17" + needed),
                 run(70, Map.of("PARLEY_JAVA_HOME", jdk("17.0.9").toString()), "dev"));
     }
 
