@@ -44,7 +44,7 @@ class DiskShortageTest {
             assertEquals(507, refused.status());
             String detail = refused.json().get("detail").asText();
             assertTrue(
-                    detail.endsWith("200 MiB free in /data/tables, storage.reserve asks for 256 MiB."),
+                    detail.endsWith("200 MiB free in /data/tables, but storage.reserve requires 256 MiB."),
                     refused::toString);
             assertEquals(DISK, refused.json().get("disk").toString());
             String line = server.post("/v1/bulk", "{\"put\":{\"key\":\"a\",\"value\":\"2\"}}\n")

@@ -49,7 +49,7 @@ final class CommandTreeTest {
         node --prot 7071             | unknown flag --prot; did you mean --port?
         node --http.prot 7071        | unknown flag --http.prot; did you mean --http.port?
         node --port 70710            | http.port must be a port from 1 to 65535, was 70710 (command line)
-        dev --zookeeper.session-timeout 6 | zookeeper.session-timeout must be a whole number and a unit: 500ms, 30s, 5m or 1h, was 6 (command line)
+        dev --zookeeper.session-timeout 6 | zookeeper.session-timeout must be a whole number with a unit, such as 500ms, 30s, 5m or 1h, was 6 (command line)
         dev a                        | unexpected argument a
         bench --workload putt        | --workload must be one of put, get, get-stale, mixed, bulk, lock, events, kubernetes, fleet, was putt; did you mean put?
         bench compare --rounds 0     | --rounds must be from 1 to 100, was 0

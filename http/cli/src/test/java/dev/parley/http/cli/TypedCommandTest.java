@@ -176,7 +176,7 @@ final class TypedCommandTest {
                     kv ls --limit 0                             | 64 | --limit must be 1 or more, was 0
                     config history --limit 0                    | 64 | --limit must be 1 or more, was 0
                     restore missing --data new                  | 1  | there is no missing
-                    verify pom.xml                              | 1  | pom.xml is no backup
+                    verify pom.xml                              | 1  | pom.xml is not a backup
                     semaphore --help                            | 64 | unknown command semaphore
                     get a                                       | 64 | unknown command get; did you mean kv get?
                     watch a                                     | 64 | unknown command watch; did you mean kv watch?

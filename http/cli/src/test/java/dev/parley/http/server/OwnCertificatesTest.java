@@ -124,7 +124,7 @@ final class OwnCertificatesTest {
 
         String reason =
                 assertThrows(Unusable.class, () -> tls.reload(Instant.now())).getMessage();
-        assertTrue(reason.contains("does not name n1.example.org"), reason);
+        assertTrue(reason.contains("is not valid for this node's address n1.example.org"), reason);
     }
 
     private void renewFor(String... hosts) throws Exception {

@@ -45,8 +45,8 @@ final class ClusterAdoption {
             return restored.isPresent();
         }
         if (restored.get().size() > 1) {
-            throw new StartFailure("ZooKeeper holds the restored clusters " + String.join(", ", restored.get())
-                    + "; choose an empty directory with --data, and name one of them with --cluster.id");
+            throw new StartFailure("ZooKeeper contains the restored clusters " + String.join(", ", restored.get())
+                    + "; choose an empty directory with --data, and select a cluster with --cluster.id");
         }
         throw adopt(restored.get().getFirst());
     }
@@ -55,7 +55,7 @@ final class ClusterAdoption {
     private StartFailure adopt(String id) {
         String found = "the other nodes belong to the cluster " + id + ", not to " + cluster.id();
         if (config.clusterId().isPresent() || directory.identity().knownLog().isPresent()) {
-            return new StartFailure(found + "; choose an empty directory with --data, and leave cluster.id out");
+            return new StartFailure(found + "; choose an empty directory with --data, and do not set cluster.id");
         }
         directory.identity().adoptCluster(id);
         return new RestartRequired(found);

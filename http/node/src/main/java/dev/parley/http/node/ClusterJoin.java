@@ -102,7 +102,8 @@ final class ClusterJoin {
      */
     private boolean handOver(EnsembleConnection connection) {
         if (!setup.config().otherSecrets().isEmpty()) {
-            progress.waitsFor(setup.joinMessages().ensemble() + " is giving the cluster's data to the first secret");
+            progress.waitsFor(setup.joinMessages().ensemble()
+                    + " is switching the cluster's znodes to the first secret in cluster.secret-file");
         }
         while (!SecretExchange.handOver(connection, setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded)) {
             if (!runtime.stop().of(AGAIN_LATER)) {

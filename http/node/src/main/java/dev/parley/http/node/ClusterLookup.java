@@ -68,7 +68,7 @@ public final class ClusterLookup {
                 .newLog()
                 .isPresent()) {
             throw new StartFailure("the data in " + config.dataDirectory()
-                    + " was restored or recovered, and begins a new cluster; start this node without --join");
+                    + " was restored or recovered, so it starts a new cluster; start this node without --join");
         }
         String secret = config.secret().orElseThrow();
         Optional<NodeTls> tls = CertificateWatch.open(config, System::currentTimeMillis);
@@ -86,7 +86,7 @@ public final class ClusterLookup {
                 }
                 case PeerClient.Reply.Forbidden() ->
                     throw new StartFailure("the node at " + url
-                            + " does not know this secret; give that of its cluster with --secret-file");
+                            + " rejected the cluster secret; pass the correct secret with --secret-file");
                 case PeerClient.Reply.Nothing(var why, boolean maySoon) -> {
                     if (earlier.isPresent()) {
                         return earlier.get();
@@ -101,7 +101,7 @@ public final class ClusterLookup {
                                 .addKeyValue("url", url)
                                 .addKeyValue("why", why)
                                 .addKeyValue("at_most", Units.format(patience.all()))
-                                .log("waiting for the node that is to say where the cluster is");
+                                .log("waiting for a response from the node given with --join");
                     }
                     if (!pause.of(varied(next))) {
                         throw silent(url, why);
@@ -112,7 +112,8 @@ public final class ClusterLookup {
     }
 
     private static StartFailure silent(String url, String why) {
-        return new StartFailure("no node answers at " + url + " (" + why + "); name one that runs with --join");
+        return new StartFailure(
+                "no node responds at " + url + " (" + why + "); pass the URL of a running node to --join");
     }
 
     /** Nodes that start together do not ask together. */
@@ -125,7 +126,8 @@ public final class ClusterLookup {
                 content.path("cluster").asText(),
                 content.path("zookeeper_connect").asText());
         if (answer.cluster().isEmpty() || answer.connect().isEmpty()) {
-            throw new StartFailure("what answers at " + url + " is no node; name one with --join");
+            throw new StartFailure(
+                    "the server at " + url + " is not a Parley node; pass the URL of a running node to --join");
         }
         return answer;
     }

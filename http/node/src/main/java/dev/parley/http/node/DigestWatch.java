@@ -67,7 +67,9 @@ final class DigestWatch {
             try {
                 look();
             } catch (StoreFailure | IllegalArgumentException | IllegalStateException unreadable) {
-                LOG.atWarn().addKeyValue("why", unreadable.getMessage()).log("no digest to compare");
+                LOG.atWarn()
+                        .addKeyValue("why", unreadable.getMessage())
+                        .log("could not compare this node's state digest with the other nodes");
             }
         }
     }
@@ -95,11 +97,11 @@ final class DigestWatch {
                     .map(other -> describe(view, revision, other, urlOf(members, other)))
                     .toList();
             for (String difference : differences) {
-                LOG.atError().addKeyValue("what", difference).log("digest differs");
+                LOG.atError().addKeyValue("what", difference).log("the state digest differs between nodes");
                 differs.accept(difference);
             }
             if (vote.isOutvoted()) {
-                outvoted.accept(view.store(), "a majority has another digest at revision " + revision);
+                outvoted.accept(view.store(), "a majority of the nodes has a different digest at revision " + revision);
             }
             return differences;
         }
@@ -123,8 +125,8 @@ final class DigestWatch {
     private String describe(StateView view, long revision, String other, String url) {
         String where = locate(view, revision, url)
                 .map(range -> "between the keys \"" + range.start().utf8() + "\" and "
-                        + range.end().map(end -> "\"" + end.utf8() + "\"").orElse("the last"))
-                .orElse("not among the keys, but in what the cluster keeps beside them");
+                        + range.end().map(end -> "\"" + end.utf8() + "\"").orElse("the last key"))
+                .orElse("in data other than the keys");
         return "the live state of " + node + " and " + other + " differs at revision " + revision + ", " + where;
     }
 

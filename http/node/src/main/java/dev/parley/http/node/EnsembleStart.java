@@ -45,8 +45,8 @@ final class EnsembleStart {
             case ZooKeeperSettings.Embedded embedded when tables.newLog().isPresent() -> beginAlone(embedded, guard);
             case ZooKeeperSettings.Embedded embedded -> {
                 runtime.replica().shut("peers");
-                progress.waitsFor("at the first start every peer must be there, and not all of "
-                        + messages.urls(embedded.others()) + " answer");
+                progress.waitsFor("all peers must be running at the first start, but at least one of "
+                        + messages.urls(embedded.others()) + " is not responding");
                 yield tables.bootstrap()
                         .isFirstFormation(runtime.stop())
                         .filter(first ->
@@ -95,11 +95,11 @@ final class EnsembleStart {
     private static String problemOf(ZooKeeperPeer self) {
         Optional<String> address = LocalAddress.problem(self.host());
         if (address.isPresent()) {
-            return address.get() + "; zookeeper.embedded.peers has it for server " + self.serverId();
+            return address.get() + "; check the entry for server " + self.serverId() + " in zookeeper.embedded.peers";
         }
         for (int port : List.of(self.quorumPort(), self.electionPort())) {
             if (LocalAddress.isTaken(self.host(), port)) {
-                return "port " + port + " of " + self.host() + ", which this node's ZooKeeper wants, is taken";
+                return "port " + port + " on " + self.host() + ", which this node's ZooKeeper needs, is already in use";
             }
         }
         return "";

@@ -20,12 +20,13 @@ record Exposure(NodeConfig config, Replica replica) {
     /** A protection that is missing. */
     enum Lack {
         TLS(
-                "this node takes plain text, so values, tokens and passwords can be read on the network",
-                "parley cert create makes certificates for --tls.directory, and --tls.mode require, after accept and"
-                        + " prefer, takes nothing but TLS"),
+                "this node accepts unencrypted connections, so values, tokens and passwords can be read"
+                        + " on the network",
+                "create certificates for --tls.directory with parley cert create, then set --tls.mode"
+                        + " require (in a running cluster, go through accept and prefer first)"),
         RIGHTS(
-                "whoever reaches this node can read and write everything",
-                "parley admin makes an administrator, and parley access enforce asks for tokens");
+                "access control is not enforced, so anyone who can reach this node can read and write" + " everything",
+                "create an administrator with parley admin, then run parley access enforce");
 
         private final String danger;
         private final String mend;
@@ -78,8 +79,8 @@ record Exposure(NodeConfig config, Replica replica) {
                         .addKeyValue("address", config.http().address())
                         .addKeyValue(
                                 "mend",
-                                lack.mend + "; --address 127.0.0.1 serves this machine only;"
-                                        + " --http.allow-plaintext true says that only those reach the node who may")
+                                lack.mend + "; alternatively, serve only this machine with --address 127.0.0.1, or"
+                                        + " set --http.allow-plaintext true if the network is trusted")
                         .log(lack.danger);
             }
         } while (pause.of(REMINDED_EVERY));

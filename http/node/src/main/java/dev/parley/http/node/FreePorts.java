@@ -45,7 +45,7 @@ public final class FreePorts {
                 .filter(begin -> IntStream.range(begin, begin + count)
                         .noneMatch(port -> given.contains(port) || LocalAddress.isTaken(host, port)))
                 .findFirst()
-                .orElseThrow(() -> new ConfigException("every port of " + host + " is taken"));
+                .orElseThrow(() -> new ConfigException("no free port was found on " + host));
         except(IntStream.range(first, first + count));
         return first;
     }

@@ -37,7 +37,7 @@ final class HistoryAlarm {
                 String what =
                         conflict.local().node() + " and " + conflict.remote().node()
                                 + " hold different histories after revision " + conflict.commonRevision();
-                LOG.atError().addKeyValue("what", what).log("two histories conflict; run parley doctor");
+                LOG.atError().addKeyValue("what", what).log("two nodes have conflicting histories; run parley doctor");
                 events.add(Event.INTEGRITY, "history_conflict", "", new Field("what", what));
             }
         }

@@ -154,7 +154,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
                 checkOnce();
             } catch (RuntimeException failure) {
                 if (!runtime.stop().isOver()) {
-                    LOG.atWarn().setCause(failure).log("comparing histories failed, and will be retried");
+                    LOG.atWarn().setCause(failure).log("could not compare histories with the other nodes; retrying");
                 }
             }
         }
@@ -188,7 +188,7 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
         if (!stopped.isDone()) {
             LOG.atError()
                     .addKeyValue("reason", detail)
-                    .log("this node stops serving and keeps its data; run parley doctor");
+                    .log("this node has stopped serving requests, and its data is preserved; run parley doctor");
             runtime.replica().stop(PROBLEM + ": " + detail, parts.store());
             stopped.complete(detail);
             parts.server().close();
@@ -220,16 +220,17 @@ final class HistoryGuard implements InternalApi.HistoryExchange {
         String data = "the data in " + setup.directory().path();
         return switch (objection.cause()) {
             case REPLACED ->
-                data + " comes from a log that the cluster gave up in a recovery, as the node at " + url + " reports; "
-                        + unsharedRevisions(objection.witness())
+                data + " comes from a log that the cluster replaced during a recovery, according to the node at " + url
+                        + "; " + unsharedRevisions(objection.witness())
                         + "choose an empty directory with --data, and join that node";
             case FOREIGN_LOG ->
                 identity.newLog().isEmpty()
                         ? setup.joinMessages().otherCluster(url)
-                        : data + " begins a new cluster, but the node at " + url
-                                + " still runs with other data; stop all other nodes first, and start them again with empty directories";
+                        : data + " starts a new cluster, but the node at " + url
+                                + " is still running with different data; stop all other nodes first, and restart"
+                                + " them with empty directories";
             case RIVAL_RECOVERY ->
-                "this node and the node at " + url + " continue different recoveries of the same cluster";
+                "this node and the node at " + url + " come from different recoveries of the same cluster";
             case SUPERSEDED -> "the node at " + url + " holds a different history with a newer list of voters";
             case CONTRADICTED ->
                 "the cluster's log, which the voter at " + url + " follows, contradicts this node's tables";

@@ -36,9 +36,10 @@ record HookClient(OutgoingPost outgoing) {
                     HEAD_WITHIN);
             return answer.isGood() ? Optional.empty() : notTaken(message, "HTTP " + answer.status());
         } catch (TimeoutException silence) {
-            return notTaken(message, "no answer within " + HEAD_WITHIN.within().toSeconds() + " s");
+            return notTaken(
+                    message, "no response within " + HEAD_WITHIN.within().toSeconds() + " s");
         } catch (IllegalArgumentException noUrl) {
-            return notTaken(message, "no usable address"); // the URL may hold a secret
+            return notTaken(message, "the URL is invalid"); // the URL may hold a secret
         } catch (IOException failure) {
             return notTaken(message, describe(failure));
         } catch (InterruptedException interrupted) {
@@ -74,7 +75,7 @@ record HookClient(OutgoingPost outgoing) {
                 .addKeyValue("hook", message.hook())
                 .addKeyValue("event_id", message.event().id())
                 .addKeyValue("why", why)
-                .log("a hook did not take an event");
+                .log("could not deliver an event to a hook");
         return Optional.of(why);
     }
 

@@ -22,7 +22,7 @@ record HttpPort(NodeConfig config, String version) {
         });
         if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded) {
             LocalAddress.problem(embedded.address()).ifPresent(problem -> {
-                throw new StartFailure(problem + "; choose another with --zookeeper.embedded.address");
+                throw new StartFailure(problem + "; choose another address with --zookeeper.embedded.address");
             });
         }
     }
@@ -54,7 +54,7 @@ record HttpPort(NodeConfig config, String version) {
         } catch (AddressUnavailable unavailable) {
             boolean isMain = unavailable.port() == config.http().port();
             String flag = isMain ? "--port" : "--etcd.port";
-            throw new StartFailure(unavailable.getMessage() + "; choose another with " + flag, unavailable);
+            throw new StartFailure(unavailable.getMessage() + "; choose another one with " + flag, unavailable);
         }
     }
 

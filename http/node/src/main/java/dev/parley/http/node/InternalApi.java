@@ -144,7 +144,7 @@ final class InternalApi implements InternalAnswers {
             case JOIN ->
                 "{\"cluster\":\"" + cluster + "\",\"zookeeper_connect\":\"" + connect.get() + "\",\"node\":\""
                         + self.node() + "\",\"incarnation\":\"" + self.incarnation() + "\"}";
-            default -> throw new IllegalArgumentException("not one of the paths: " + path);
+            default -> throw new IllegalArgumentException("unknown internal path: " + path);
         };
     }
 }

@@ -17,7 +17,7 @@ final class JoinProgress {
     private static final Duration SESSION_TIMEOUT_UNTIL_CONNECTED = Duration.ofSeconds(6);
 
     private final Presence presence = new Presence();
-    private volatile String waitsFor = "it has just begun to start";
+    private volatile String waitsFor = "the node is still starting";
     private volatile Optional<EnsembleConnection> connection = Optional.empty();
     private volatile Optional<Rebuild> rebuild = Optional.empty();
     private volatile long logBytesMax;
@@ -49,7 +49,7 @@ final class JoinProgress {
             LOG.atWarn()
                     .addKeyValue("state", state)
                     .addKeyValue("detail", detail)
-                    .log("not joined yet");
+                    .log("this node has not joined the cluster yet");
         }
     }
 

@@ -22,13 +22,13 @@ public final class LocalAddress {
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), ANY_FREE_PORT));
             return Optional.empty();
         } catch (UnknownHostException unknown) {
-            return Optional.of("the name " + host + " is unknown");
+            return Optional.of("the host name " + host + " cannot be resolved");
         } catch (IOException failure) {
             return Optional.of(
                     Boolean.getBoolean("java.net.preferIPv4Stack") && host.contains(":")
-                            ? "this Java is told to use IPv4 alone (-Djava.net.preferIPv4Stack=true), and " + host
-                                    + " is IPv6"
-                            : "this machine has no address " + host + ", but " + addresses());
+                            ? "the JVM is restricted to IPv4 (-Djava.net.preferIPv4Stack=true), but " + host
+                                    + " is an IPv6 address"
+                            : "this machine has no address " + host + " (its addresses are " + addresses() + ")");
         }
     }
 

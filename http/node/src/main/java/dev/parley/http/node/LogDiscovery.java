@@ -51,7 +51,7 @@ final class LogDiscovery {
                     return Optional.of(log);
                 }
                 case Formed.Founded(UUID log) -> {
-                    LOG.atInfo().addKeyValue("log", log).log("founded the cluster's log");
+                    LOG.atInfo().addKeyValue("log", log).log("created the cluster's log");
                     return Optional.of(log);
                 }
                 case Formed.Refused(var reason, String detail) -> refused(reason, detail);
@@ -94,7 +94,7 @@ final class LogDiscovery {
             }
             case LOG_BEHIND_REPLICA -> {
                 progress.waitsFor(messages.ensemble() + " has lost the log that the data in "
-                        + setup.config().dataDirectory() + " comes from, or is not the one of this cluster");
+                        + setup.config().dataDirectory() + " comes from, or belongs to another cluster");
                 shutUntilDecided(reason, detail);
             }
             case PEERS_NOT_FRESH -> {
@@ -109,7 +109,8 @@ final class LogDiscovery {
 
     private void shutUntilDecided(LogFormation.Reason reason, String detail) {
         runtime.replica().shutBroken(reason.code());
-        progress.warnOnce(reason.code(), detail + "; an operator must decide, nothing was changed");
+        progress.warnOnce(
+                reason.code(), detail + "; nothing was changed, and an operator must intervene (run parley doctor)");
         runtime.stop().of(AGAIN_LATER);
     }
 

@@ -51,7 +51,7 @@ final class MemberWatch implements AutoCloseable {
             file.write(now);
         } catch (java.io.UncheckedIOException failure) {
             // Only the next start without ZooKeeper would miss it.
-            LOG.atWarn().setCause(failure).log("the list of members could not be written");
+            LOG.atWarn().setCause(failure).log("could not save the member list");
         }
     }
 

@@ -67,8 +67,8 @@ final class NameClaim {
                 if (nanos.getAsLong() - deadline >= 0) {
                     throw refusal(other.get());
                 }
-                waiting.accept("another node named " + self.node() + " was at "
-                        + other.get().url() + ", and its session has not ended yet");
+                waiting.accept("another node named " + self.node() + " was running at "
+                        + other.get().url() + ", and its session has not expired yet");
             }
         } while (pause.of(LOOK_EVERY));
         return false;
@@ -109,11 +109,11 @@ final class NameClaim {
 
     private static StartFailure refusal(AnnouncedMember other) {
         return new StartFailure(
-                inUse(other) + "; give this node another name with --id, and a --data directory of its own");
+                inUse(other) + "; give this node a different name with --id, and its own --data directory");
     }
 
     /** For a node that has to give way. */
     static String inUse(AnnouncedMember other) {
-        return other.node() + " is alive at " + other.url() + ", and a cluster has one node of each name";
+        return other.node() + " is already running at " + other.url() + ", and node names must be unique in a cluster";
     }
 }

@@ -74,12 +74,11 @@ public final class Node implements AutoCloseable {
         Node node = new NodeAssembly(stored.map(config::withZooKeeper).orElse(config), version, environment)
                 .open(stored.isPresent());
         // The node's log file is open only now.
-        stored.ifPresent(
-                ensemble -> LOG.atWarn()
-                        .addKeyValue("server_id", ensemble.serverId())
-                        .addKeyValue("peers", ensemble.peers())
-                        .log(
-                                "zookeeper.embedded.peers or server-id is missing or names other servers; using the stored ensemble"));
+        stored.ifPresent(ensemble -> LOG.atWarn()
+                .addKeyValue("server_id", ensemble.serverId())
+                .addKeyValue("peers", ensemble.peers())
+                .log("zookeeper.embedded.peers or server-id is missing or lists different"
+                        + " servers; using the stored ensemble"));
         return node;
     }
 
@@ -100,10 +99,10 @@ public final class Node implements AutoCloseable {
     /** The same in words for a person, without an end mark. */
     public String waitsFor() {
         if (parts.runtime().replica().isConflicted()) {
-            return missing() + "; parley doctor shows what to do";
+            return missing() + "; run parley doctor for advice";
         }
         return parts.runtime().replica().isJoined()
-                ? "it follows the cluster's log and is not up to date: " + missing()
+                ? "the node has joined the cluster but has not caught up yet: " + missing()
                 : parts.state().progress().waitsFor();
     }
 

@@ -163,7 +163,7 @@ final class NodeMonitor implements AutoCloseable {
         String what = String.valueOf(failure);
         if (!failing.equals(what)) {
             failing = what;
-            LOG.atError().setCause(failure).log("a look at the node failed; the next one follows");
+            LOG.atError().setCause(failure).log("could not check the node's health; retrying");
         }
     }
 
@@ -174,8 +174,8 @@ final class NodeMonitor implements AutoCloseable {
             shortage.ifPresentOrElse(
                     now -> LOG.atWarn()
                             .addKeyValue("detail", now.text())
-                            .log("the disk is nearly full; writes that take space are refused"),
-                    () -> LOG.atInfo().log("the disk has enough space again; writes are taken"));
+                            .log("the disk is nearly full; refusing writes that need more space"),
+                    () -> LOG.atInfo().log("the disk has enough space again; accepting writes"));
         }
     }
 
@@ -242,7 +242,7 @@ final class NodeMonitor implements AutoCloseable {
                 .addKeyValue(
                         "members",
                         LiveMembers.all(view).stream().map(LiveMember::node).toList())
-                .log("the cluster changed");
+                .log("the cluster's membership or leader changed");
     }
 
     private void lookAtPeers(Set<String> attending) {
@@ -251,7 +251,7 @@ final class NodeMonitor implements AutoCloseable {
             LOG.atInfo()
                     .addKeyValue("event", change.event())
                     .addKeyValue("about", change.node())
-                    .log("a peer changed");
+                    .log("a peer's reachability changed");
         }
     }
 
@@ -291,7 +291,7 @@ final class NodeMonitor implements AutoCloseable {
                     .addKeyValue("event", change.name())
                     .addKeyValue("subsystem", change.part())
                     .addKeyValue("missing", looked.now().missing())
-                    .log("the node changed");
+                    .log("the node's health changed");
         }
         parts.board().looked(looked.now(), parts.ambient().epochMillis().getAsLong());
     }
@@ -322,8 +322,8 @@ final class NodeMonitor implements AutoCloseable {
         }
         parts.roster()
                 .replacedBy(members, parts.presence().everyone())
-                .ifPresent(
-                        other -> end.complete(NameClaim.inUse(other) + "; this node, which had the name before, ends"));
+                .ifPresent(other ->
+                        end.complete(NameClaim.inUse(other) + "; this node has lost the name and is shutting down"));
         List<LivenessCommand> commands = parts.roster()
                 .decide(
                         members,

@@ -62,7 +62,7 @@ final class NodeServer implements OwnServer, AutoCloseable {
         ZooKeeperSettings.Embedded settings = EnsembleGuard.settingsOfJoined(setup.config(), serverId, voters);
         ZooKeeperPeer self = settings.self();
         LocalAddress.problem(self.host()).ifPresent(problem -> {
-            throw new StartFailure(problem + "; the server listens at the host of http.advertise-url");
+            throw new StartFailure(problem + "; the ZooKeeper server listens on the host in http.advertise-url");
         });
         ClusterAccess access = setup.cluster().with(settings);
         EmbeddedZooKeeper.setAsideData(setup.directory().zookeeper());

@@ -70,9 +70,9 @@ final class PeerClient {
                 default -> new Reply.Nothing("HTTP " + answer.statusCode(), isPassing(answer.statusCode()));
             };
         } catch (IllegalArgumentException malformed) {
-            return new Reply.Nothing("no usable address", false);
+            return new Reply.Nothing("the URL is invalid", false);
         } catch (JsonProcessingException noNode) {
-            return new Reply.Nothing("no JSON", false);
+            return new Reply.Nothing("the response is not JSON", false);
         } catch (IOException unreachable) {
             return new Reply.Nothing(unreachable.getClass().getSimpleName(), !isAboutCertificates(unreachable));
         } catch (InterruptedException interrupted) {

@@ -50,7 +50,7 @@ final class PeerTransport implements Transport, AutoCloseable {
                     .buildAsync(
                             URI.create(socketUrl(peers.url(peer.url())) + PATH + lane.text()), new Reader(receiver));
         } catch (IllegalArgumentException malformed) {
-            throw new LinkFailure("no usable address: " + peer.url());
+            throw new LinkFailure("invalid peer URL: " + peer.url());
         }
         try {
             return new SocketWire(await(connecting, CONNECT_WITHIN));
@@ -72,7 +72,7 @@ final class PeerTransport implements Transport, AutoCloseable {
             throw new LinkFailure(
                     cause.getClass().getSimpleName() + (cause.getMessage() == null ? "" : ": " + cause.getMessage()));
         } catch (TimeoutException silence) {
-            throw new LinkFailure("no answer within " + patience.toSeconds() + " s");
+            throw new LinkFailure("no response within " + patience.toSeconds() + " s");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new LinkFailure("interrupted");

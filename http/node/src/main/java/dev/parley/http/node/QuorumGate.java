@@ -67,7 +67,8 @@ final class QuorumGate implements QuorumCheck {
         }
         LOG.atWarn()
                 .addKeyValue("server", leader)
-                .log("the node of ZooKeeper's leader does not answer over HTTP, so its history is unconfirmed");
+                .log("the node that runs ZooKeeper's leader is not responding over HTTP, so its history"
+                        + " cannot be verified");
         // The leader may still be able to probe this node.
         List<HistoryReport> recent = probes.recent();
         return new HistoryRule(own.get(), recent).mayJoinQuorumOf(leader);

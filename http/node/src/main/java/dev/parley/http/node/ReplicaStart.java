@@ -66,8 +66,9 @@ final class ReplicaStart {
             if (bytes.isPresent()) {
                 return bytes;
             }
-            progress.waitsFor(setup.joinMessages().ensemble() + " did not say how large an entry it takes");
-            progress.warnOnce("zookeeper", "it did not say how large an entry it takes");
+            progress.waitsFor(
+                    setup.joinMessages().ensemble() + " has not responded to the probe for its maximum entry size");
+            progress.warnOnce("zookeeper", "could not determine ZooKeeper's maximum entry size");
             runtime.stop().of(AGAIN_SOON);
         }
         return OptionalInt.empty();
@@ -116,7 +117,7 @@ final class ReplicaStart {
         LOG.atInfo()
                 .addKeyValue("log", log)
                 .addKeyValue("entry_bytes_max", entryBytesMax)
-                .log("following the log");
+                .log("following the cluster's log");
         if (setup.config().zookeeper() instanceof ZooKeeperSettings.Embedded) {
             EnsembleAccess.close(connection, () -> runtime.stop().of(AGAIN_SOON));
         } else if (connection.sendsSecret()) {

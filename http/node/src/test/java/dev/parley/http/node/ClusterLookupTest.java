@@ -87,7 +87,7 @@ final class ClusterLookupTest {
 
         String why = assertThrows(StartFailure.class, () -> ask(Duration.ofSeconds(10), Duration.ofMillis(200)))
                 .getMessage();
-        assertTrue(why.startsWith("no node answers at " + url), why);
+        assertTrue(why.startsWith("no node responds at " + url), why);
     }
 
     @ParameterizedTest

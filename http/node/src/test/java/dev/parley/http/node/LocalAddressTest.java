@@ -15,7 +15,7 @@ final class LocalAddressTest {
     void anAddressOfAnotherMachineIsNotTakenForAPortInUse() throws IOException {
         assertEquals(Optional.empty(), LocalAddress.problem("127.0.0.1"));
         String problem = LocalAddress.problem("192.0.2.1").orElseThrow();
-        assertTrue(problem.startsWith("this machine has no address 192.0.2.1, but "), problem);
+        assertTrue(problem.startsWith("this machine has no address 192.0.2.1 (its addresses are "), problem);
         assertTrue(problem.contains("127.0.0.1"), problem);
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertTrue(LocalAddress.isTaken("127.0.0.1", socket.getLocalPort()));

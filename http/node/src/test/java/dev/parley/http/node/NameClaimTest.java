@@ -93,7 +93,7 @@ final class NameClaimTest {
         answer("{\"incarnation\":\"" + OTHER + "\"}");
         identity().rememberIncarnation(OTHER.toString()); // a copy of the whole machine
         var refusal = assertThrows(StartFailure.class, () -> claim(other(false)));
-        assertTrue(refusal.getMessage().startsWith("n2 is alive at " + url() + ", "), refusal.getMessage());
+        assertTrue(refusal.getMessage().startsWith("n2 is already running at " + url() + ", "), refusal.getMessage());
     }
 
     @Test

@@ -39,8 +39,9 @@ final class NodeTest {
         Path missing = directory.resolve("not/there");
         assertEquals(
                 "the data directory " + missing + " cannot be used: " + directory + " belongs to "
-                        + Files.getOwner(directory).getName() + ", and this process runs as "
-                        + System.getProperty("user.name") + "; give it to that user, or choose another with --data",
+                        + Files.getOwner(directory).getName() + ", but this process runs as "
+                        + System.getProperty("user.name")
+                        + "; change the owner, or choose another directory with --data",
                 NodeDirectory.unusable(missing, new AccessDeniedException(missing.toString()))
                         .getMessage());
     }
@@ -56,7 +57,9 @@ final class NodeTest {
         StartFailure failure = assertTimeoutPreemptively(
                 PATIENCE,
                 () -> assertThrows(StartFailure.class, () -> Node.open(config, "test", NodeEnvironment.real())));
-        assertTrue(failure.getMessage().startsWith("cluster.id must be a "), failure.getMessage());
+        assertTrue(
+                failure.getMessage().matches("cluster.id is set to b, but the data directory .* belongs to a; .*"),
+                failure.getMessage());
         NodeDirectory.open(directory).close();
     }
 
@@ -69,8 +72,8 @@ final class NodeTest {
                 PATIENCE,
                 () -> assertThrows(ConfigException.class, () -> Node.open(config, "test", NodeEnvironment.real())));
         assertEquals(
-                "processes.user names the user no-such-user, whom this machine does not know; correct the name, or make"
-                        + " the user",
+                "processes.user refers to the user no-such-user, who does not exist on this machine;"
+                        + " correct the name, or create the user",
                 refusal.getMessage());
         NodeDirectory.open(directory).close();
     }

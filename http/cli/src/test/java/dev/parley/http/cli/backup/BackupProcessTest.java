@@ -106,7 +106,7 @@ final class BackupProcessTest {
         assertTrue(run(0, "restore", "a.backup", "--data", "target")
                 .getFirst()
                 .startsWith("restored revision " + revision));
-        assertTrue(run(1, "restore", "a.backup", "--data", "target").getFirst().contains("is in use"));
+        assertTrue(run(1, "restore", "a.backup", "--data", "target").getFirst().contains("is not empty"));
 
         dev(port, "target");
         assertEquals(expected, client.get(port, "/v1/export").body());

@@ -119,7 +119,7 @@ final class ContinuousBackupTest {
 
         String foreign =
                 run(1, "backup", "--follow", path("backup"), "--key-file", path("key"), "--endpoint", url(RESTORED));
-        assertTrue(foreign.contains("begin a new directory"), foreign);
+        assertTrue(foreign.contains("use a new directory"), foreign);
     }
 
     @Test

@@ -83,7 +83,7 @@ final class DisasterTest {
 
         stop(1);
         assertTrue(recover(1).contains("the last revision is " + revision));
-        assertRefused(1, peers(1), "still runs with other data");
+        assertRefused(1, peers(1), "is still running with different data");
         awaitWrite(2, "after-a-recovery-that-never-started");
         assertTrue(assertThrows(StartFailure.class, () -> joining(1, 2))
                 .getMessage()
@@ -98,9 +98,9 @@ final class DisasterTest {
         start(1, peers(1));
         awaitReady(1);
         String reason = nodes.get(2).end().get(ParleyProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        assertTrue(reason.contains("a log that the cluster gave up"), reason);
+        assertTrue(reason.contains("a log that the cluster replaced"), reason);
         stop(2);
-        assertRefused(4, joined, "gave up");
+        assertRefused(4, joined, "replaced");
         assertNothingLost(1);
         assertEquals(
                 List.of("n1"), json(1, "/v1/members?all=true").path("members").findValuesAsText("id"));
@@ -256,7 +256,7 @@ final class DisasterTest {
         start(2, peers(2));
         awaitReady(2);
         restore(3);
-        assertRefused(3, peers(3), "still runs with other data");
+        assertRefused(3, peers(3), "is still running with different data");
         Map<String, String> empty = new HashMap<>(peers(3));
         empty.put("data.directory", directory.resolve("empty").toString());
         empty.put("cluster.id", cluster);
@@ -287,7 +287,7 @@ final class DisasterTest {
         start(1, Map.of());
         awaitReady(1);
         assertNothingLost(1);
-        assertRefused(2, external, "a log that the cluster gave up");
+        assertRefused(2, external, "a log that the cluster replaced");
         write(1);
         stopAll();
 
@@ -295,7 +295,7 @@ final class DisasterTest {
         start(1, external);
         awaitReady(1);
         assertNothingLost(1);
-        assertRefused(2, external, "gave up");
+        assertRefused(2, external, "replaced");
     }
 
     @Test

@@ -688,7 +688,7 @@ final class ConsoleBrowserTest {
         button("Move").click();
         assertThat(row).containsText("running" + other);
         button("Show the output of beat").click();
-        assertThat(page.getByLabel("Output of beat").last()).containsText("runs");
+        assertThat(page.getByLabel("Output of beat").last()).containsText("running");
         ParleyProcess.await("beat of " + other, () -> read("/v1/kv/beat").contains("\"node\":\"" + other + '"'));
         assertReadable(page);
     }

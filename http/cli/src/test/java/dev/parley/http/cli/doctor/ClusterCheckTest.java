@@ -192,7 +192,7 @@ final class ClusterCheckTest {
     @Test
     void neitherANewNodeNorAnUnreachableExternalZooKeeperCallsForARecovery() throws IOException {
         for (String status : List.of(
-                NO_QUORUM.replace("'node'", "'waiting_for':'at the first start every peer must be there','node'"),
+                NO_QUORUM.replace("'node'", "'waiting_for':'all peers must be running at the first start','node'"),
                 NO_QUORUM.replace("'state'", "'mode':'external','state'"))) {
             String remedy = troubles("{}", status, "{}", ENFORCED).getFirst().remedy();
             assertFalse(remedy.contains("parley recover"), remedy);

@@ -67,7 +67,7 @@ final class VoterChangeTest {
         start(1, Map.of());
         awaitReady(1);
         writer.start();
-        assertRefused(1, "n1:demote", "the last voter must keep its vote");
+        assertRefused(1, "n1:demote", "the last voter cannot be demoted");
         IntStream.rangeClosed(2, 5).forEach(node -> join(node, 1));
         IntStream.rangeClosed(2, 5).forEach(this::awaitReady);
 
@@ -111,8 +111,8 @@ final class VoterChangeTest {
 
         nodes.remove(3).close();
         awaitMissing(1, "n3");
-        assertRefused(1, "n2:demote", "no majority; down: n3");
-        assertRefused(1, "n3:replace?by=n2", "n2 already votes");
+        assertRefused(1, "n2:demote", "not a majority; down: n3");
+        assertRefused(1, "n3:replace?by=n2", "n2 is already a voter");
         change(5, "n3:replace?by=n4");
         awaitVoters(1, "n1", "n2", "n4");
 

@@ -129,8 +129,8 @@ final class ClusterProcessTest {
                 directory, "node", "--join", url, "--port", own, "--data", "n4", "--secret-file", wrong.toString())) {
             assertEquals(ExitCode.FAILED, refused.awaitExit(ParleyProcess.PATIENCE));
             assertEquals(
-                    List.of("parley: the node at " + url + " does not know this secret; give that of its cluster"
-                            + " with --secret-file"),
+                    List.of("parley: the node at " + url
+                            + " rejected the cluster secret; pass the correct secret with --secret-file"),
                     refused.err());
         }
         assertEquals(403, client.get(port, "/internal/v1/join").status());

@@ -66,7 +66,7 @@ final class DevProcessTest {
             assertEquals(ExitCode.FAILED, second.awaitExit(ParleyProcess.PATIENCE));
             assertEquals(
                     List.of("parley: the data directory ./data/dev is in use by process " + first.pid()
-                            + "; stop that one, or choose another with --data"),
+                            + "; stop that process, or choose another directory with --data"),
                     second.err());
             assertEquals(List.of(), second.out());
         }
@@ -81,7 +81,7 @@ final class DevProcessTest {
             try (var dev = dev(port)) {
                 assertEquals(ExitCode.FAILED, dev.awaitExit(ParleyProcess.PATIENCE));
                 assertEquals(
-                        List.of("parley: port " + port + " of 127.0.0.1 is taken; choose another with --port"),
+                        List.of("parley: port " + port + " of 127.0.0.1 is taken; choose another one with --port"),
                         dev.err());
             }
         }

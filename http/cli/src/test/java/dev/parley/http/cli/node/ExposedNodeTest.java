@@ -36,7 +36,8 @@ final class ExposedNodeTest {
             node.awaitLine(line -> line.startsWith("ready "));
             assertEquals(1, exposed(client));
             ParleyProcess.await(
-                    "warning of plain text", () -> warns("plain text", "parley cert create", "--tls.mode require"));
+                    "warning of plain text",
+                    () -> warns("unencrypted connections", "parley cert create", "--tls.mode require"));
             ParleyProcess.await(
                     "warning of rights",
                     () -> warns("read and write everything", "parley admin", "parley access enforce"));

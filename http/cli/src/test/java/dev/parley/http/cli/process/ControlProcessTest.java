@@ -224,7 +224,7 @@ final class ControlProcessTest {
                         .count(),
                 "the last word of the first life");
         List<String> logged = log.stream()
-                .filter(line -> line.contains("the cluster changed"))
+                .filter(line -> line.contains("the cluster's membership or leader changed"))
                 .map(line -> line.replaceAll(".* event_id=(\\S+).*", "$1"))
                 .toList();
         assertEquals(logged.stream().distinct().toList(), logged, "the second life told of the first as of news");

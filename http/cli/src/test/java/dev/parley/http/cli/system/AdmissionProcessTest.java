@@ -82,17 +82,17 @@ final class AdmissionProcessTest {
         var twin = join(1, "twin", "one");
         twin.awaitLine(line -> line.startsWith("ready "));
 
-        assertRefused(join(2, "twin", "two"), "twin is alive at http://127.0.0.1:" + (port + 1) + ", ");
+        assertRefused(join(2, "twin", "two"), "twin is already running at http://127.0.0.1:" + (port + 1) + ", ");
         assertEquals(201, client.put(port + 1, "a", "b").status());
         stranger.awaitLine(line -> line.startsWith("try"));
         stranger.terminate();
         stranger.awaitExit(ParleyProcess.PATIENCE);
         assertRefused(
                 join(4, "stranger", "other"),
-                "the data in other is of another cluster than the one of ZooKeeper at 127.0.0.1:");
+                "the data in other belongs to a different cluster than ZooKeeper at 127.0.0.1:");
         assertRefused(
                 peer(4, "stranger", "other"),
-                "the data in other is of another cluster than the one of http://127.0.0.1:" + port + ", ");
+                "the data in other belongs to a different cluster than http://127.0.0.1:" + port + ", ");
 
         twin.kill();
         twin.awaitExit(ParleyProcess.PATIENCE);
@@ -125,7 +125,7 @@ final class AdmissionProcessTest {
         ParleyProcess.await("a word", () -> !node.err().isEmpty());
         assertEquals(
                 List.of("parley: not ready yet: ZooKeeper at 127.0.0.1:" + port
-                        + " does not answer, or has no majority"),
+                        + " is not responding or has no majority"),
                 node.err());
     }
 }

@@ -122,7 +122,7 @@ final class ExternalZooKeeperTlsTest {
             create("pki"); // renews the node's certificate, which it reads while it waits
             ParleyProcess.await("word of what it waits for", () -> !node.err().isEmpty());
             assertTrue(node.err().toString().contains("zookeeper-ca.pem"), node.err()::toString);
-            ParleyProcess.await("renewal", () -> log().contains("new certificates are in use"));
+            ParleyProcess.await("renewal", () -> log().contains("loaded the new certificates"));
             assertFalse(log().contains("ProviderRegistry"), this::log);
 
             trust("zookeeper/ca.pem");

@@ -274,7 +274,7 @@ final class PlantedSecretsProcessTest {
                 .contains("/v1/ledgers/<"));
         places.put("audit log", read("n1/audit/audit.log"));
         places.put("log", read("n1/parley.log"));
-        assertTrue(places.get("log").contains("a hook did not take an event"));
+        assertTrue(places.get("log").contains("could not deliver an event to a hook"));
     }
 
     private String read(String file) {

@@ -60,7 +60,7 @@ final class StoredEnsembleTest {
         assertTrue(client.get(httpPort(3), "/v1/status").body().contains("\"peers_overridden\":true"));
         awaitHealth("healthy", "\"live\":3,\"failures_tolerated\":1,\"missing\":[]");
 
-        assertRefused(4, 5, "names other servers than the ensemble of");
+        assertRefused(4, 5, "does not match the ensemble of");
 
         // The directory of an earlier release differs only by this file.
         nodes.get(3).close();

@@ -189,7 +189,7 @@ public final class ConfigSources {
 
     ConfigException broken(Setting setting, String rule) {
         return new ConfigException(setting.key() + " must be " + rule + ", was "
-                + text(setting).map(value -> shown(setting, value)).orElse("not given") + " (" + source(setting)
+                + text(setting).map(value -> shown(setting, value)).orElse("not set") + " (" + source(setting)
                 + ")");
     }
 

@@ -14,8 +14,8 @@ public final class ExampleFile {
     public static String text() {
         var out = new StringBuilder("""
                 # Configuration of a Parley node: parley node --config node.yaml
-                # Every key with its default. A flag (--http.port 7071) wins over an environment variable
-                # (PARLEY_HTTP_PORT=7071), which wins over this file. An unknown key is refused.
+                # This file lists every setting with its default. A flag (--http.port 7071) overrides an environment
+                # variable (PARLEY_HTTP_PORT=7071), which overrides this file. Unknown keys are refused.
                 """);
         List<String> open = List.of();
         for (Setting setting : Setting.values()) {

@@ -87,7 +87,7 @@ public record HttpSettings(
         if (zookeeper instanceof ZooKeeperSettings.Embedded embedded && sources.isGiven(Setting.EMBEDDED_PEERS)) {
             return embedded.self().url();
         }
-        throw sources.broken(Setting.HTTP_ADVERTISE_URL, "given when http.address is " + address);
+        throw sources.broken(Setting.HTTP_ADVERTISE_URL, "set when http.address is " + address);
     }
 
     /** An IPv6 address has brackets there. */
@@ -99,7 +99,7 @@ public record HttpSettings(
         String version = sources.required(Setting.ETCD_VERSION);
         if (!version.matches("3\\.[0-9]{1,2}\\.[0-9]{1,3}")) {
             throw sources.broken(
-                    Setting.ETCD_VERSION, "a release of etcd 3, such as " + EtcdCompatibility.VERSION_DEFAULT);
+                    Setting.ETCD_VERSION, "an etcd 3 version, such as " + EtcdCompatibility.VERSION_DEFAULT);
         }
         return new EtcdCompatibility(
                 version, sources.duration(Setting.ETCD_PROGRESS_INTERVAL, Duration.ofMillis(100), Duration.ofHours(1)));
@@ -108,7 +108,7 @@ public record HttpSettings(
     private static Optional<Integer> etcdPort(ConfigSources sources, int httpPort) {
         Optional<Integer> port = sources.text(Setting.ETCD_PORT).map(Integer::parseInt);
         if (port.filter(other -> other == httpPort).isPresent()) {
-            throw sources.broken(Setting.ETCD_PORT, "another port than http.port");
+            throw sources.broken(Setting.ETCD_PORT, "different from http.port");
         }
         return port;
     }

@@ -103,9 +103,8 @@ public record NodeConfig(
         if (zookeeper instanceof ZooKeeperSettings.Embedded embedded
                 && embedded.peers().size() > 1
                 && secrets.isEmpty()) {
-            throw new ConfigException(
-                    "cluster.secret must be the same on every peer of an embedded ensemble, was not given;"
-                            + " set PARLEY_CLUSTER_SECRET or cluster.secret-file");
+            throw new ConfigException("cluster.secret is not set, but all peers of an embedded ensemble need the same"
+                    + " secret; set PARLEY_CLUSTER_SECRET or cluster.secret-file");
         }
         return new NodeConfig(
                 sources.text(Setting.NODE_ID),

@@ -45,7 +45,7 @@ public record ProcessSettings(
     static ProcessSettings from(ConfigSources sources, Duration sessionTimeout) {
         List<AllowedCommand> commands = CommandSetting.all(sources.list(Setting.PROCESSES_COMMANDS));
         if (commands.stream().map(AllowedCommand::name).distinct().count() != commands.size()) {
-            throw sources.broken(Setting.PROCESSES_COMMANDS, "of different names");
+            throw sources.broken(Setting.PROCESSES_COMMANDS, "a list of commands with unique names");
         }
         // A node that stands still loses its session; by then its programs must be gone.
         Duration longest = part(sessionTimeout, 2).minusMillis(1);

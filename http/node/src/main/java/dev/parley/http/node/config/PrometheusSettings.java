@@ -90,7 +90,7 @@ public record PrometheusSettings(
                     .map(String::strip)
                     .filter(secret -> secret.matches(user.isPresent() ? ".+" : "\\p{Graph}+"))
                     .orElseThrow(() -> new ConfigException(
-                            "prometheus.secret-file must have only the password or the token in its first line"));
+                            "prometheus.secret-file must contain only the password or token on its first line"));
         } catch (IOException unreadable) {
             throw new ConfigException("prometheus.secret-file must be a readable file, was " + file);
         }

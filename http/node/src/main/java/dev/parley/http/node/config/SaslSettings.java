@@ -18,20 +18,21 @@ final class SaslSettings {
         if (user.isEmpty()) {
             for (Setting proof : List.of(Setting.SASL_PASSWORD_FILE, Setting.SASL_KEYTAB)) {
                 if (sources.text(proof).isPresent()) {
-                    throw sources.broken(proof, "given together with zookeeper.sasl.user");
+                    throw sources.broken(proof, "set together with zookeeper.sasl.user");
                 }
             }
             return Optional.empty();
         }
         if (passwordFile.isPresent() == keytab.isPresent()) {
             throw sources.broken(
-                    Setting.SASL_USER, "given with either zookeeper.sasl.password-file or zookeeper.sasl.keytab");
+                    Setting.SASL_USER,
+                    "set together with either zookeeper.sasl.password-file or zookeeper.sasl.keytab");
         }
         if (passwordFile.isPresent()) {
             return Optional.of(new SaslAccount.Password(user.get(), passwordIn(passwordFile.get(), sources)));
         }
         if (!Files.isRegularFile(keytab.orElseThrow()) || !Files.isReadable(keytab.orElseThrow())) {
-            throw sources.broken(Setting.SASL_KEYTAB, "a file that can be read");
+            throw sources.broken(Setting.SASL_KEYTAB, "a readable file");
         }
         return Optional.of(
                 new SaslAccount.Kerberos(user.get(), keytab.orElseThrow(), sources.required(Setting.SASL_SERVICE)));
@@ -46,7 +47,7 @@ final class SaslSettings {
                     .orElseThrow(() ->
                             sources.broken(Setting.SASL_PASSWORD_FILE, "a file whose first line is the password"));
         } catch (IOException unreadable) {
-            throw sources.broken(Setting.SASL_PASSWORD_FILE, "a file that can be read");
+            throw sources.broken(Setting.SASL_PASSWORD_FILE, "a readable file");
         }
     }
 }

@@ -18,10 +18,10 @@ final class SealingSettings {
         try {
             return SealingKeys.parse(TextFile.read(Path.of(file.get())).lines().toList());
         } catch (IOException unreadable) {
-            throw sources.broken(Setting.CONFIG_KEY_FILE, "a file that can be read");
+            throw sources.broken(Setting.CONFIG_KEY_FILE, "a readable file");
         } catch (SealingFailure malformed) {
             throw new ConfigException("config.key-file " + file.get() + " cannot be used. " + malformed.sentence()
-                    + " To make a key, run: openssl rand -base64 32");
+                    + " To generate a key, run: openssl rand -base64 32");
         }
     }
 }

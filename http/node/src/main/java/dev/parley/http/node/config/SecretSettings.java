@@ -17,7 +17,7 @@ final class SecretSettings {
             return sources.text(Setting.CLUSTER_SECRET).stream().toList();
         }
         if (sources.isGiven(Setting.CLUSTER_SECRET)) {
-            throw sources.broken(Setting.CLUSTER_SECRET_FILE, "left out when cluster.secret is given");
+            throw sources.broken(Setting.CLUSTER_SECRET_FILE, "omitted when cluster.secret is set");
         }
         List<String> lines = read(sources, Setting.CLUSTER_SECRET_FILE, Path.of(file.get()));
         // The first release read one line only, so the others may hold remarks, which must neither stop a node nor let
@@ -42,7 +42,7 @@ final class SecretSettings {
             }
             return lines;
         } catch (IOException unreadable) {
-            throw sources.broken(setting, "a file that can be read");
+            throw sources.broken(setting, "a readable file");
         }
     }
 }

@@ -14,101 +14,104 @@ public enum Setting {
             "node.id",
             SettingType.NAME,
             "",
-            "The node's name in answers and in the member list; no two nodes of a cluster may have the"
-                    + " same. Without it a name is made up at the first start and kept in <data>/identity."),
+            "The node's name, shown in responses and in the member list. It must be unique in the"
+                    + " cluster. Default: a name that is generated at the first start and stored in"
+                    + " <data>/identity."),
     NODE_LABELS(
             "node.labels",
             SettingType.LABELS,
             "",
-            "Labels such as zone=a, shown in the member list. Processes can ask for nodes by label."),
+            "Labels such as zone=a, shown in the member list. Processes can select nodes by label."),
     CLUSTER_ID(
             "cluster.id",
             SettingType.NAME,
             "",
-            "The cluster's name. A node refuses the data directory of another cluster. Without it: the"
-                    + " cluster that the data directory belongs to, or parley for a new one."),
+            "The cluster's name. A node refuses to start with another cluster's data directory."
+                    + " Default: the name stored in the data directory, or parley for a new cluster."),
     CLUSTER_SECRET(
             "cluster.secret",
             SettingType.SECRET,
             "",
-            "A text of at least 16 characters, the same on all nodes of a cluster; nodes prove with it"
-                    + " that they belong together. Without it and without secret-file, a node makes one and keeps"
-                    + " it in <data>/identity/secret. Prefer the environment or a file."),
+            "The shared secret that the nodes of a cluster use to authenticate each other, at least 16"
+                    + " characters long. Prefer the environment variable or cluster.secret-file. Default: a"
+                    + " secret that is generated and stored in <data>/identity/secret."),
     CLUSTER_SECRET_FILE(
             "cluster.secret-file",
             SettingType.PATH,
             "",
-            "A file whose first line is the secret. Secrets in further lines are admitted too, so that a running cluster"
-                    + " can exchange its secret."),
+            "A file whose first line is the cluster secret. Secrets on further lines are also accepted,"
+                    + " so that you can rotate the secret in a running cluster."),
     CLUSTER_MAY_BEGIN(
             "cluster.may-begin",
             SettingType.BOOLEAN,
             "true",
-            "Whether this node may begin the cluster when an external ZooKeeper has no log of it yet."
-                    + " Set it to false for nodes that are added later."),
+            "Whether this node may create the cluster if the external ZooKeeper has no log for it yet."
+                    + " Set this to false on nodes that you add later."),
     CLUSTER_VOTERS(
             "cluster.voters",
             SettingType.COUNT,
             "",
-            "3 or 5: the cluster promotes nodes that have joined until it has this many voters in its embedded ZooKeeper,"
-                    + " and replaces voters that stay down. Without it, voters change only by command."),
+            "The target number of voters in the embedded ZooKeeper, 3 or 5. The cluster promotes nodes"
+                    + " until it has this many voters, and replaces voters that stay down. By default, voters are"
+                    + " only changed manually."),
     CLUSTER_REPLACE_AFTER(
             "cluster.replace-after",
             SettingType.DURATION,
             "10m",
-            "With cluster.voters, how long a voter may be down before a live node gets its vote; 1s to 168h."),
+            "How long a voter may be down before a running node replaces it, from 1s to 168h. Applies"
+                    + " only if cluster.voters is set."),
     DATA_DIRECTORY(
             "data.directory",
             SettingType.PATH,
             "./data/node",
-            "Holds all data of the node. One process at a time can use it."),
+            "The directory for all of the node's data. Only one process can use it at a time."),
     HTTP_ADDRESS(
             "http.address",
             SettingType.HOST,
             "127.0.0.1",
-            "The address on which the node listens. Until access rights are enforced, anyone who reaches it can read"
-                    + " and write everything."),
+            "The address on which the node listens. Until access control is enforced, anyone who can"
+                    + " reach this address can read and write everything."),
     HTTP_PORT("http.port", SettingType.PORT, "7070", "The port on which the node listens."),
     HTTP_ADVERTISE_URL(
             "http.advertise-url",
             SettingType.URL,
             "",
-            "The URL at which other nodes reach this one. Without it: http://<http.address>:<http.port>,"
-                    + " with https:// when tls.mode is prefer or require."),
+            "The URL that other nodes use to reach this node. Default:"
+                    + " http://<http.address>:<http.port>, or https:// if tls.mode is prefer or require."),
     HTTP_HOSTS(
             "http.hosts",
             SettingType.HOSTS,
             "",
-            "More names by which clients address this node, such as that of a proxy in front of it. IP addresses,"
-                    + " localhost, and the names of members and in /etc/hosts are always known. A node on 127.0.0.1"
-                    + " refuses other names with 421, so that web pages cannot reach it by a name of theirs; one on"
-                    + " another address logs them."),
+            "Additional host names that clients use for this node, such as the name of a proxy. IP"
+                    + " addresses, localhost, the members' host names and the names in /etc/hosts are always"
+                    + " accepted. To prevent DNS rebinding, a node that listens on 127.0.0.1 refuses other names"
+                    + " with 421. A node on any other address only logs them."),
     HTTP_ALLOW_PLAINTEXT(
             "http.allow-plaintext",
             SettingType.BOOLEAN,
             "false",
-            "Whether it is meant that other machines reach this node while it takes plain text or access rights are not"
-                    + " enforced, for example in a network of its own. With false the node serves them too, but then logs"
-                    + " a warning every hour and shows parley_exposed 1."),
+            "Confirms that other machines are meant to reach this node without TLS or access control,"
+                    + " for example on a private network. If false, the node still serves them, but logs a"
+                    + " warning every hour and reports parley_exposed 1."),
     HTTP_STOP_DELAY(
             "http.stop-delay",
             SettingType.DURATION,
             "0s",
-            "After SIGTERM the node is not ready, but goes on serving for this long before it closes its port,"
-                    + " so that proxies and load balancers notice in time; 0s to 6s."),
+            "How long the node keeps serving after SIGTERM, from 0s to 6s. During this time it reports"
+                    + " that it is not ready, so that proxies and load balancers can stop sending it requests."),
     TLS_DIRECTORY(
             "tls.directory",
             SettingType.PATH,
             "",
-            "The directory with node.pem, nodes-ca.pem and clients-ca.pem, as parley cert create writes it."
-                    + " New certificates in it are used within 10 seconds. Without it or tls.cert-file, the node"
-                    + " speaks plain text."),
+            "The directory that contains node.pem, nodes-ca.pem and clients-ca.pem, as written by"
+                    + " parley cert create. Changed certificates are reloaded within 10 seconds. TLS is disabled"
+                    + " unless this setting or tls.cert-file is set."),
     TLS_CERT_FILE(
             "tls.cert-file",
             SettingType.PATH,
             "",
-            "The node's certificate and its intermediate CAs, in place of node.pem. It needs the key usages serverAuth"
-                    + " and clientAuth."),
+            "The node's certificate and its intermediate CAs. Overrides node.pem. The certificate needs"
+                    + " the extended key usages serverAuth and clientAuth."),
     TLS_KEY_FILE(
             "tls.key-file",
             SettingType.PATH,
@@ -118,18 +121,14 @@ public enum Setting {
             "tls.key-password-file",
             SettingType.PATH,
             "",
-            "A file whose first line is the password of encrypted keys and PKCS #12 files."),
-    TLS_CA_FILE(
-            "tls.ca-file",
-            SettingType.PATH,
-            "",
-            "The CAs that sign the certificates of nodes, in place of nodes-ca.pem."),
+            "A file whose first line is the password for encrypted keys and PKCS #12 files."),
+    TLS_CA_FILE("tls.ca-file", SettingType.PATH, "", "The CAs that sign node certificates. Overrides nodes-ca.pem."),
     TLS_CLIENT_CA_FILE(
             "tls.client-ca-file",
             SettingType.PATH,
             "",
-            "The CAs that sign the certificates of clients, in place of clients-ca.pem. Without it and"
-                    + " tls.directory: tls.ca-file."),
+            "The CAs that sign client certificates. Default: clients-ca.pem in tls.directory, or"
+                    + " tls.ca-file if no directory is set."),
     TLS_PUBLIC_CERT_FILE(
             "tls.public-cert-file",
             SettingType.PATH,
@@ -144,78 +143,86 @@ public enum Setting {
             "tls.mode",
             SettingType.TLS_MODE,
             "accept",
-            "accept takes TLS and plain text on every port, prefer also speaks TLS to the other nodes, and"
-                    + " require takes nothing else. A running cluster goes through all three, with a rolling restart for"
-                    + " each."),
+            "How strictly the node uses TLS. With accept, every port allows both TLS and unencrypted"
+                    + " connections. With prefer, the node also connects to other nodes over TLS. With require,"
+                    + " only TLS is allowed. To enable TLS in a running cluster, do a rolling restart for each"
+                    + " mode in this order."),
     TLS_CLIENT_CERTIFICATES(
             "tls.client-certificates",
             SettingType.DEMAND,
             "optional",
-            "With required, the node serves only clients that show a certificate of an authority in clients-ca.pem or"
-                    + " nodes-ca.pem; /livez, /readyz and /health need none. It needs tls.mode require."),
+            "Whether clients must present a certificate signed by a CA in clients-ca.pem or"
+                    + " nodes-ca.pem. /livez, /readyz and /health are exempt. The value required is only allowed"
+                    + " if tls.mode is require."),
     TLS_COMMON_NAME_AS_USER(
             "tls.common-name-as-user",
             SettingType.BOOLEAN,
             "false",
-            "Whether a request without a token acts as the user whose name is the common name (CN) of its client"
-                    + " certificate. The user must exist, and a CA for clients must have signed the certificate."),
+            "Whether a request without a token is authenticated as the user named in the common name"
+                    + " (CN) of its client certificate. The user must exist, and the certificate must be signed"
+                    + " by a client CA."),
     ACCESS_OPEN(
             "access.open",
             SettingType.OPEN_ROUTES,
             "",
-            "What this node serves without a token while rights are enforced, beside the probes. With metrics that is"
-                    + " /metrics, which names no key, and then also answers while the node starts or is cut off."),
+            "The endpoints, besides the health probes, that need no token while access control is"
+                    + " enforced. The only valid value is metrics. It opens /metrics, which reveals no keys, and"
+                    + " keeps it available while the node is starting or cut off from the cluster."),
     CONFIG_KEY_FILE(
             "config.key-file",
             SettingType.PATH,
             "",
-            "A file with the keys for the secrets of the configuration, one on each line, as openssl rand -base64 32"
-                    + " prints them. All nodes need the same file. The first key seals, and every key opens. Without"
-                    + " it the node can neither seal nor open secrets."),
+            "A file with the encryption keys for configuration secrets, one per line, as generated by"
+                    + " openssl rand -base64 32. All nodes need the same file. The first key seals new secrets,"
+                    + " and all keys are used to decrypt. Without this file, the node cannot seal or decrypt"
+                    + " secrets."),
     SPRING_STALE_READS(
             "spring.stale-reads",
             SettingType.BOOLEAN,
             "false",
-            "Whether /spring answers from this node's own replica while the node cannot reach a majority, so that"
-                    + " services can start during an outage. Such a response may lack the latest changes."),
+            "Whether /spring responds from this node's own replica while the node cannot reach a"
+                    + " majority, so that services can start during an outage. Such a response may lack the"
+                    + " latest changes."),
     AUDIT_LEVEL(
             "audit.level",
             SettingType.AUDIT_LEVEL,
             "",
-            "Which requests are written to <data>/audit/audit.log: changes of rights, configuration, processes, hooks and"
-                    + " members; all writes; or all. Refused ones always are. Without it: changes, and nothing while the"
-                    + " cluster has no rights."),
+            "Which requests are recorded in <data>/audit/audit.log. The level changes covers changes to"
+                    + " permissions, configuration, processes, hooks and members; writes covers all writes; all"
+                    + " covers every request. Refused requests are recorded at every level. Default: changes, or"
+                    + " nothing while access control is off."),
     AUDIT_WHEN_FULL(
             "audit.when-full",
             SettingType.WHEN_FULL,
             "drop",
-            "What happens to requests that cannot be written there: drop serves them and counts them in"
-                    + " parley_audit_dropped_total, refuse answers 503 and does nothing."),
+            "What happens to a request that cannot be recorded in the audit log. With drop, the node"
+                    + " serves the request and counts it in parley_audit_dropped_total. With refuse, the node"
+                    + " refuses the request with 503."),
     CORS_ORIGINS(
             "cors.origins",
             SettingType.ORIGINS,
             "",
-            "Origins of web pages that may call this node from a browser; * allows all. Pages of the"
-                    + " cluster's own nodes are always allowed."),
+            "The origins of web pages that may call this node from a browser, or * for any origin."
+                    + " Pages served by the cluster's own nodes are always allowed."),
     HOOKS_HOSTS(
             "hooks.hosts",
             SettingType.HOSTS,
             "",
-            "Hosts to which hooks may send events: host for each of its ports, or host:port. Without it:"
-                    + " none, or localhost and 127.0.0.1 when http.address can only be reached from this machine."),
+            "The hosts that hooks may send events to, as host (any port) or host:port. Default:"
+                    + " localhost and 127.0.0.1 if http.address is a loopback address, otherwise none."),
     HOOKS_NETWORKS(
             "hooks.networks",
             SettingType.NETWORKS,
             "",
-            "Loopback and private networks, such as 10.0.0.0/8, in which hooks and processes may call services once rights"
-                    + " are enforced. Until then they may call in all of them, but never a node of the cluster or a"
-                    + " link-local address."),
+            "The loopback and private networks, such as 10.0.0.0/8, that hooks and processes may call"
+                    + " once access control is enforced. Until then, all such networks are allowed. The cluster's"
+                    + " own nodes and link-local addresses are never allowed."),
     HOOKS_SECRET_FILE(
             "hooks.secret-file",
             SettingType.PATH,
             "",
-            "A file whose first line is the key with which the bodies of hooks and callbacks are signed. Without it"
-                    + " they are not signed."),
+            "A file whose first line is the key for signing the request bodies of hooks and callbacks."
+                    + " By default, requests are not signed."),
     PROMETHEUS_URL(
             "prometheus.url",
             SettingType.TEXT,
@@ -232,188 +239,194 @@ public enum Setting {
             "prometheus.ca-file",
             SettingType.PATH,
             "",
-            "The certificate authorities to trust for Prometheus. Without it: those that Java trusts."),
+            "The CAs to trust when connecting to Prometheus. Default: the JVM's trust store."),
     ETCD_PORT(
             "etcd.port",
             SettingType.PORT,
             "",
-            "A second port on which the node listens, for clients of etcd that insist on one, such as 2379. They"
-                    + " can also use http.port."),
+            "An additional port for etcd clients that expect a specific port, such as 2379. The etcd"
+                    + " API is also available on http.port."),
     ETCD_VERSION(
             "etcd.version",
             SettingType.TEXT,
             "3.5.30",
-            "The etcd release that the node reports to etcd's clients. Change it if a tool insists on another one."),
+            "The etcd version that the node reports to etcd clients. Change it if a tool requires a"
+                    + " different version."),
     ETCD_PROGRESS_INTERVAL(
             "etcd.progress-interval",
             SettingType.DURATION,
             "10m",
-            "How often an idle etcd watch that asked for progress notifications gets one; 100ms to 1h."),
+            "The interval between progress notifications on idle etcd watches that request them, from"
+                    + " 100ms to 1h."),
     ZOOKEEPER_CONNECT(
             "zookeeper.connect",
             SettingType.TEXT,
             "",
-            "An external ZooKeeper ensemble: host:port,host:port/path. Without it the node runs a"
-                    + " ZooKeeper server of its own, see zookeeper.embedded. Only one of the two can be set."),
+            "The connect string of an external ZooKeeper ensemble: host:port,host:port/path. Cannot be"
+                    + " combined with the zookeeper.embedded settings. By default, the node runs an embedded"
+                    + " ZooKeeper server."),
     ZOOKEEPER_SESSION_TIMEOUT(
             "zookeeper.session-timeout",
             SettingType.DURATION,
             "6s",
-            "A node that is silent for this long counts as gone; 2s to 60s."),
+            "How long a node may be unresponsive before the cluster considers it down, from 2s to 60s."),
     SASL_USER(
             "zookeeper.sasl.user",
             SettingType.TEXT,
             "",
-            "The user or Kerberos principal that logs in to an external ZooKeeper. Needs password-file or keytab."),
+            "The user or Kerberos principal for logging in to an external ZooKeeper. Requires"
+                    + " zookeeper.sasl.password-file or zookeeper.sasl.keytab."),
     SASL_PASSWORD_FILE(
-            "zookeeper.sasl.password-file", SettingType.PATH, "", "A file whose first line is that user's password."),
-    SASL_KEYTAB("zookeeper.sasl.keytab", SettingType.PATH, "", "The Kerberos keytab of that principal."),
+            "zookeeper.sasl.password-file",
+            SettingType.PATH,
+            "",
+            "A file whose first line is the password of zookeeper.sasl.user."),
+    SASL_KEYTAB("zookeeper.sasl.keytab", SettingType.PATH, "", "The Kerberos keytab for zookeeper.sasl.user."),
     SASL_SERVICE(
             "zookeeper.sasl.service",
             SettingType.NAME,
             "zookeeper",
-            "With Kerberos, the servers' principals are <service>/<host>."),
+            "The Kerberos service name of the ZooKeeper servers, whose principals are <service>/<host>."),
     EMBEDDED_SERVER_ID(
             "zookeeper.embedded.server-id",
             SettingType.SERVER_ID,
             "",
-            "The number of this node in the list of peers. Without peers: 1."),
+            "This node's server id in zookeeper.embedded.peers. Default: 1 if no peers are set."),
     EMBEDDED_PEERS(
             "zookeeper.embedded.peers",
             SettingType.PEERS,
             "",
-            "All 3 or 5 members of the embedded ensemble, this node included, the same list on each of"
-                    + " them. An item is"
-                    + " <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>. Without it the"
-                    + " ensemble is this one server. The list only founds a cluster: a node with data keeps its stored servers, and takes only their new addresses from this list."),
+            "The 3 or 5 servers of the embedded ensemble, including this node. Use the same list on"
+                    + " each of them. Each item has the form"
+                    + " <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>. The list only"
+                    + " defines the servers of a new cluster: a node that has data keeps its stored servers, and"
+                    + " only updates their addresses from this list. Default: this node alone."),
     EMBEDDED_ADDRESS(
             "zookeeper.embedded.address",
             SettingType.HOST,
             "",
-            "The address on which the embedded server listens. Without it: http.address."),
+            "The address on which the embedded ZooKeeper server listens. Default: http.address."),
     EMBEDDED_ELECTION_TIMEOUT(
             "zookeeper.embedded.election-timeout",
             SettingType.DURATION,
             "700ms",
-            "How long this voter waits for a silent leader before it starts an election; 500ms to 10s. Keep it below a"
-                    + " quarter of zookeeper.session-timeout, so that processes keep running during an election."),
+            "How long this voter waits for an unresponsive ZooKeeper leader before starting an"
+                    + " election, from 500ms to 10s. Keep it below a quarter of zookeeper.session-timeout, so"
+                    + " that processes keep running during an election."),
     EMBEDDED_CLIENT_PORT(
             "zookeeper.embedded.client-port",
             SettingType.PORT,
             "",
-            "The port on which the embedded server serves clients when there are no peers. Without it:"
-                    + " http.port + 10000."),
+            "The client port of the embedded ZooKeeper server if no peers are set. Default: http.port +" + " 10000."),
     LOG_BYTES_MAX(
             "log.bytes-max",
             SettingType.BYTES,
             "64MiB",
-            "When this much of the replicated log is not trimmed, writes are refused with 503. From half"
-                    + " of it on, the log no longer waits for nodes that are behind; they copy the tables of"
-                    + " another node."),
+            "The maximum size of the replicated log. At this size, writes are refused with 503. Above"
+                    + " half of this size, the log is trimmed without waiting for lagging nodes, which then copy"
+                    + " the tables of another node."),
     STORAGE_MEMTABLE_BYTES(
             "storage.memtable-bytes",
             SettingType.BYTES,
             "16MiB",
-            "Changes are written to a table file when they take this much memory."),
+            "How much memory recent changes may use before they are flushed to a table file."),
     STORAGE_FLUSH_INTERVAL(
             "storage.flush-interval",
             SettingType.DURATION,
             "5s",
-            "Changes are written to a table file at least this often."),
+            "The maximum time before changes are flushed to a table file."),
     STORAGE_RESERVE(
             "storage.reserve",
             SettingType.BYTES,
             "256MiB",
-            "While less than this is free on the disk, writes that need space are refused with 507."),
+            "The minimum free disk space. Below this amount, writes that need more space are refused" + " with 507."),
     COMPACTION_AGE(
             "compaction.age",
             SettingType.DURATION,
             "168h",
-            "Old versions of keys are deleted after this time; 0s keeps them. Set the same on all nodes,"
-                    + " because the leader decides."),
+            "How long old versions of keys are kept; 0s means no age limit. Use the same value on all"
+                    + " nodes, because the current leader's value applies."),
     COMPACTION_REVISIONS(
             "compaction.revisions",
             SettingType.COUNT,
             "",
-            "History reaches back at most this many revisions. Without it: no limit."),
+            "The maximum number of revisions to keep in the history. Default: no limit."),
     BACKUP_DIRECTORY(
             "backup.directory",
             SettingType.PATH,
             "",
-            "The directory in which you keep backups. Parley writes nothing there. A node whose"
-                    + " ZooKeeper data is damaged, and that has no other copy, names the newest file in it."),
-    LIMITS_KEY_BYTES("limits.key-bytes", SettingType.BYTES, "1KiB", "The largest key that can be written; 1B to 1KiB."),
+            "The directory where you keep backups. If the node's only copy of its ZooKeeper data is"
+                    + " damaged, the error message points to the newest file in this directory. The node never"
+                    + " writes to it."),
+    LIMITS_KEY_BYTES("limits.key-bytes", SettingType.BYTES, "1KiB", "The maximum size of a key, from 1B to 1KiB."),
     LIMITS_VALUE_BYTES(
-            "limits.value-bytes",
-            SettingType.BYTES,
-            "1000000B",
-            "The largest value that can be written; 1B to 1000000B."),
+            "limits.value-bytes", SettingType.BYTES, "1000000B", "The maximum size of a value, from 1B to 1000000B."),
     LIMITS_OPERATIONS(
             "limits.operations",
             SettingType.COUNT,
             "128",
-            "The most operations in each branch of a transaction; 1 to 128."),
+            "The maximum number of operations in each branch of a transaction, from 1 to 128."),
     LIMITS_REQUEST_BYTES(
             "limits.request-bytes",
             SettingType.BYTES,
             "8MiB",
-            "The largest body of a request, and the largest line of a bulk load; 1KiB to 8MiB."),
+            "The maximum size of a request body, or of one line in a bulk load, from 1KiB to 8MiB."),
     REQUESTS_QUEUE_MAX(
             "requests.queue-max",
             SettingType.COUNT,
             "16384",
-            "The most writes that can wait for the log. Further ones are refused with 503."),
+            "The maximum number of writes waiting to be appended to the log. Further writes are refused"
+                    + " with 503."),
     PROCESSES_COMMANDS(
             "processes.commands",
             SettingType.COMMANDS,
             "",
-            "Programs that processes of kind command can run: a name, and a list of the program and its"
-                    + " arguments, such as resize: [/usr/bin/resize, --width, '{width}']. {width} is filled in by"
-                    + " the specification. In the environment variable each line is one"
-                    + " name=[\"program\",\"argument\"]."),
+            "The programs that processes of kind command may run. Each entry maps a name to a program"
+                    + " and its arguments, such as resize: [/usr/bin/resize, --width, '{width}']. The process"
+                    + " specification fills in placeholders such as {width}. In the environment variable, write"
+                    + " one name=[\"program\",\"argument\"] per line."),
     PROCESSES_USER(
             "processes.user",
             SettingType.USER,
             "",
-            "The user of the operating system as whom these programs run: user or user:group, each a name or a number. The"
-                    + " node must be allowed to change users, as root is. Without it: the node's own user."),
+            "The operating system user that runs the programs in processes.commands, as user or"
+                    + " user:group (names or numeric ids). The node needs the privilege to switch users, for"
+                    + " example by running as root. Default: the node's own user."),
     PROCESSES_GUARD_TIMEOUT(
             "processes.guard-timeout",
             SettingType.DURATION,
             "",
-            "The guards of programs kill them when this node was paused for so long; 100ms to less than"
-                    + " half of zookeeper.session-timeout. Without it: a third of that."),
+            "How long this node may be unresponsive before its programs are killed by their guard"
+                    + " processes. Must be at least 100ms and less than half of zookeeper.session-timeout."
+                    + " Default: a third of the session timeout."),
     PROCESSES_CALLBACK_HOSTS(
             "processes.callback-hosts",
             SettingType.HOSTS,
             "",
-            "Hosts that processes of kind callback and cron may call from this node: host for each of"
-                    + " its ports, or host:port. Without it: none."),
+            "The hosts that callback and cron processes may call from this node, as host (any port) or"
+                    + " host:port. Default: none."),
     PROCESSES_OUTPUT_FILE_BYTES_MAX(
             "processes.output-file-bytes-max",
             SettingType.BYTES,
             "1MiB",
-            "A new file for the output of a process begins at this size; 1KiB to 1GiB."),
+            "The size at which a process's output file is rotated, from 1KiB to 1GiB."),
     PROCESSES_OUTPUT_FILES(
             "processes.output-files",
             SettingType.COUNT,
             "4",
-            "The number of output files that are kept for each process; 1 to 1000."),
+            "The number of output files to keep for each process, from 1 to 1000."),
     LOGGING_FILE(
-            "logging.file",
-            SettingType.PATH,
-            "",
-            "The log file; - writes to standard error. Without it: <data>/parley.log."),
+            "logging.file", SettingType.PATH, "", "The log file, or - for standard error. Default: <data>/parley.log."),
     LOGGING_FORMAT(
             "logging.format",
             SettingType.FORMAT,
             "text",
-            "text writes lines of key=value, json one object in each line."),
+            "The log format: text for lines of key=value pairs, or json for one JSON object per line."),
     LOGGING_FILE_BYTES_MAX(
             "logging.file-bytes-max",
             SettingType.BYTES,
             "16MiB",
-            "A new log file begins at this size; three old ones are kept.");
+            "The size at which the log file is rotated. Three old files are kept.");
 
     private final String key;
     private final SettingType kind;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** What a setting's value may look like. Whether it fits the other settings is decided by {@link NodeConfig}. */
 enum SettingType {
-    NAME("a name", "1 to 128 letters, digits, '.', '_' or '-', the first a letter or a digit"),
+    NAME("a name", "1 to 128 letters, digits, '.', '_' or '-', starting with a letter or digit"),
     SECRET("text", "at least 16 characters without spaces"),
     PATH("a path", "a path"),
     HOST("an address", "a host name or an address, without a port"),
@@ -24,14 +24,15 @@ enum SettingType {
     PEERS("a list", "a list of <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>"),
     LABELS(
             "a list",
-            "a list of key=value, keys of letters, digits, '.', '_' and '-', perhaps after a prefix such as example.org/"),
-    NETWORKS("a list", "a list of networks such as 10.0.0.0/8 or of addresses"),
-    HOSTS("a list", "a list of host names or addresses, each perhaps with :port"),
-    OPEN_ROUTES("a list", "a list of what is open to everybody, which can only be metrics"),
+            "a list of key=value pairs whose keys consist of letters, digits, '.', '_' and '-', with an"
+                    + " optional prefix such as example.org/"),
+    NETWORKS("a list", "a list of addresses or networks such as 10.0.0.0/8"),
+    HOSTS("a list", "a list of host names or addresses, each with an optional :port"),
+    OPEN_ROUTES("a list", "a list of endpoints that need no token (only metrics is supported)"),
     COMMANDS("commands", "a name and a program with its arguments, as in name=[\"program\",\"argument\"]"),
-    USER("a user", "a user or user:group, each a name or a number"),
-    DURATION("a duration", "a whole number and a unit: 500ms, 30s, 5m or 1h"),
-    BYTES("bytes", "a whole number and a unit: 512B, 64KiB, 64MiB or 1GiB"),
+    USER("a user", "a user or user:group, as names or numeric ids"),
+    DURATION("a duration", "a whole number with a unit, such as 500ms, 30s, 5m or 1h"),
+    BYTES("bytes", "a whole number with a unit, such as 512B, 64KiB, 64MiB or 1GiB"),
     COUNT("a number", "a whole number from 1 to 1000000000"),
     FORMAT("text or json", "text or json"),
     TLS_MODE("accept, prefer or require", "accept, prefer or require"),
@@ -66,7 +67,7 @@ enum SettingType {
     String hint(String refused) {
         boolean namesANode = this == HOST || this == URL || this == PEERS;
         return namesANode && refused.contains("_")
-                ? "; a node's host name cannot have an underscore, so use an alias or the address"
+                ? "; a node's host name cannot contain an underscore, so use an alias or the IP address"
                 : "";
     }
 

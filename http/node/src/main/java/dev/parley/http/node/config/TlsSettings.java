@@ -27,7 +27,7 @@ public record TlsSettings(
         Optional<NodeTlsFiles> files = files(sources);
         if (files.isEmpty() && mode != TlsMode.ACCEPT) {
             throw sources.broken(
-                    Setting.TLS_DIRECTORY, "given when tls.mode is " + mode.text() + " and tls.cert-file is not");
+                    Setting.TLS_DIRECTORY, "set when tls.mode is " + mode.text() + " and tls.cert-file is not set");
         }
         boolean required = sources.required(Setting.TLS_CLIENT_CERTIFICATES).equals("required");
         if (required && mode.takesPlainText()) {
@@ -36,7 +36,7 @@ public record TlsSettings(
         }
         boolean asUser = Boolean.parseBoolean(sources.required(Setting.TLS_COMMON_NAME_AS_USER));
         if (asUser && files.isEmpty()) {
-            throw sources.broken(Setting.TLS_COMMON_NAME_AS_USER, "false without tls.directory or tls.cert-file");
+            throw sources.broken(Setting.TLS_COMMON_NAME_AS_USER, "false unless tls.directory or tls.cert-file is set");
         }
         return files.map(found -> new TlsSettings(found, mode, required, asUser));
     }
@@ -53,7 +53,7 @@ public record TlsSettings(
         requireWith(sources, Setting.TLS_PUBLIC_CERT_FILE, Setting.TLS_PUBLIC_KEY_FILE);
         Path authorities = path(sources, Setting.TLS_CA_FILE)
                 .or(() -> usual.map(NodeTlsFiles::nodeAuthorities))
-                .orElseThrow(() -> sources.broken(Setting.TLS_CA_FILE, "given with tls.cert-file"));
+                .orElseThrow(() -> sources.broken(Setting.TLS_CA_FILE, "set together with tls.cert-file"));
         return Optional.of(new NodeTlsFiles(
                 credentials(sources, certificate.get(), Setting.TLS_KEY_FILE),
                 authorities,
@@ -72,7 +72,7 @@ public record TlsSettings(
 
     private static void requireWith(ConfigSources sources, Setting required, Setting given) {
         if (sources.text(given).isPresent() && sources.text(required).isEmpty()) {
-            throw sources.broken(required, "given with " + given.key());
+            throw sources.broken(required, "set together with " + given.key());
         }
     }
 

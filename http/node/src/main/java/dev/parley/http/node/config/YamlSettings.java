@@ -50,11 +50,11 @@ final class YamlSettings {
             String text = TextFile.read(file);
             if (text.isBlank() && Files.isRegularFile(file)) {
                 throw new ConfigException(
-                        "the configuration file " + file + " is empty; leave --config out for the defaults");
+                        "the configuration file " + file + " is empty; omit --config to use the defaults");
             }
             return parse(text, file.toString());
         } catch (NoSuchFileException missing) {
-            throw new ConfigException("there is no configuration file " + file);
+            throw new ConfigException("the configuration file " + file + " does not exist");
         } catch (IOException unreadable) {
             throw new ConfigException("the configuration file " + file + " cannot be read: " + unreadable.getMessage());
         }
@@ -91,7 +91,7 @@ final class YamlSettings {
                     String name = scalar(key, entry.getKeyNode());
                     String below = key.isEmpty() ? name : key + "." + name;
                     if (!names.add(name)) {
-                        throw new ConfigException(below + " is given twice in " + source);
+                        throw new ConfigException(below + " is set twice in " + source);
                     }
                     flatten(below, entry.getValueNode(), depth + 1);
                 }
@@ -105,7 +105,7 @@ final class YamlSettings {
             default -> {
                 if (!key.isEmpty() && node.getTag().equals(Tag.NULL)) {
                     throw new ConfigException(
-                            key + " has no value (" + source + "); leave the key out for its default");
+                            key + " has no value (" + source + "); remove the key to use its default");
                 }
                 if (key.isEmpty() || Setting.keys().stream().anyMatch(known -> known.startsWith(key + "."))) {
                     throw slip().orElseGet(() -> new ConfigException(
@@ -118,7 +118,7 @@ final class YamlSettings {
 
     private void add(String key, List<String> values) {
         if (found.putIfAbsent(key, values) != null) {
-            throw new ConfigException(key + " is given twice in " + source);
+            throw new ConfigException(key + " is set twice in " + source);
         }
     }
 
@@ -127,7 +127,7 @@ final class YamlSettings {
         if (node instanceof ScalarNode scalar && !node.getTag().equals(Tag.NULL)) {
             return scalar.getValue();
         }
-        throw new ConfigException(key + " must be a single value or a list of them (" + source + ", line "
+        throw new ConfigException(key + " must be a single value or a list of values (" + source + ", line "
                 + (node.getStartMark().getLine() + 1) + ")");
     }
 
@@ -137,7 +137,8 @@ final class YamlSettings {
         for (int i = 0; i < lines.size(); i++) {
             String where = "line " + (i + 1) + " of " + source;
             if (TAB_FIRST.matcher(lines.get(i)).matches()) {
-                return Optional.of(new ConfigException(where + " begins with a tab; YAML wants spaces"));
+                return Optional.of(
+                        new ConfigException(where + " starts with a tab; YAML must be indented with spaces"));
             }
             Matcher noSpace = NO_SPACE.matcher(lines.get(i));
             if (noSpace.matches() && isKnown(noSpace.group(1))) {

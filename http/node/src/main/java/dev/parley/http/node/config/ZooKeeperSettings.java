@@ -70,7 +70,7 @@ public sealed interface ZooKeeperSettings {
                     Setting.EMBEDDED_ADDRESS,
                     Setting.EMBEDDED_CLIENT_PORT)) {
                 if (sources.isGiven(embedded)) {
-                    throw sources.broken(embedded, "left out when zookeeper.connect is given");
+                    throw sources.broken(embedded, "omitted when zookeeper.connect is set");
                 }
             }
             return external(sources, connect.get(), timeout);
@@ -86,7 +86,7 @@ public sealed interface ZooKeeperSettings {
                 && path.map(text -> text.matches("(/[A-Za-z0-9_][A-Za-z0-9._-]*)+"))
                         .orElse(true);
         if (!wellFormed) {
-            throw sources.broken(Setting.ZOOKEEPER_CONNECT, "host:port,host:port and perhaps a /path behind them");
+            throw sources.broken(Setting.ZOOKEEPER_CONNECT, "host:port,host:port with an optional /path at the end");
         }
         return new External(
                 hosts,
@@ -132,17 +132,20 @@ public sealed interface ZooKeeperSettings {
 
     private static void checkPeers(ConfigSources sources, int serverId, List<ZooKeeperPeer> peers) {
         if (peers.size() != 1 && peers.size() != 3 && peers.size() != 5) {
-            throw new ConfigException("zookeeper.embedded.peers must be 1, 3 or 5 servers, was " + peers.size());
+            throw new ConfigException(
+                    "zookeeper.embedded.peers must list 1, 3 or 5 servers, but lists " + peers.size());
         }
         if (peers.stream().map(ZooKeeperPeer::serverId).distinct().count() != peers.size()) {
-            throw new ConfigException("zookeeper.embedded.peers must be of different server ids, was " + peers);
+            throw new ConfigException("zookeeper.embedded.peers must have unique server ids, was " + peers);
         }
         if (!sources.isGiven(Setting.EMBEDDED_SERVER_ID)
                 || peers.stream().noneMatch(peer -> peer.serverId() == serverId)) {
             throw sources.broken(Setting.EMBEDDED_SERVER_ID, "the server id of one of the peers");
         }
         if (sources.isGiven(Setting.EMBEDDED_CLIENT_PORT)) {
-            throw sources.broken(Setting.EMBEDDED_CLIENT_PORT, "left out when peers are given, which name it");
+            throw sources.broken(
+                    Setting.EMBEDDED_CLIENT_PORT,
+                    "omitted when zookeeper.embedded.peers is set (the list includes the client port)");
         }
     }
 }

@@ -48,7 +48,7 @@ public final class CommittedReplay {
             // Opening the tables and the server finds the same problem, and repairs or reports it.
             LOG.atWarn()
                     .addKeyValue("why", unreadable.getMessage())
-                    .log("the entries in this node's ZooKeeper directory were not replayed");
+                    .log("could not replay the log entries in this node's ZooKeeper directory");
             return Optional.empty();
         }
     }

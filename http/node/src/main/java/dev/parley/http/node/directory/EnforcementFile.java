@@ -67,7 +67,7 @@ final class EnforcementFile implements EnforcementMark {
                 LOG.atWarn()
                         .addKeyValue("file", file)
                         .setCause(failure)
-                        .log("The node could not write down for its next start whether rights are enforced.");
+                        .log("could not save the access control mode for the node's next start");
             }
         }
     }

@@ -57,7 +57,7 @@ public final class LocalTables {
                 LOG.atError()
                         .addKeyValue("damage", damage.getMessage())
                         .addKeyValue("set_aside", aside)
-                        .log("the tables do not verify; they are rebuilt from the log or from another node");
+                        .log("the tables failed verification and will be rebuilt from the log or from another node");
                 return resources.own(TableStore.open(tables, config, background, ambient.ids(), turns));
             }
         } catch (StoreFailure failure) {
@@ -68,8 +68,8 @@ public final class LocalTables {
     private static StartFailure refusal(Path tables, DamagedTables damage) {
         return new StartFailure(
                 "the tables in " + tables + " are damaged: " + damage.getMessage()
-                        + "; no other node is known that has a copy, so nothing was changed."
-                        + " Restore a backup into another directory with ./parley restore",
+                        + "; no other node is known to have a copy, so nothing was changed. Restore a backup into"
+                        + " another directory with ./parley restore",
                 damage);
     }
 

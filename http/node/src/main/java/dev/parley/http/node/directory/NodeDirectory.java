@@ -80,7 +80,7 @@ public final class NodeDirectory implements AutoCloseable {
                 String holder = holder(lockFile);
                 lockFile.close();
                 throw new StartFailure("the data directory " + path + " is in use" + holder
-                        + "; stop that one, or choose another with --data");
+                        + "; stop that process, or choose another directory with --data");
             }
             Optional<OfflineTool> unfinished = OfflineTool.unfinishedIn(path);
             if (unfinished.isPresent() && !resumed.contains(unfinished.get())) {
@@ -105,10 +105,10 @@ public final class NodeDirectory implements AutoCloseable {
                 : Optional.empty();
         return new StartFailure(
                 owner.map(whose -> "the data directory " + path + " cannot be used: " + whose
-                                + ", and this process runs as " + System.getProperty("user.name")
-                                + "; give it to that user, or choose another with --data")
+                                + ", but this process runs as " + System.getProperty("user.name")
+                                + "; change the owner, or choose another directory with --data")
                         .orElse("the data directory " + path + " cannot be used (" + failure
-                                + "); choose another with --data"),
+                                + "); choose another directory with --data"),
                 failure);
     }
 
@@ -229,7 +229,7 @@ public final class NodeDirectory implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("directory", path)
                     .addKeyValue("why", why)
-                    .log("other users of this machine may be able to read data of this node");
+                    .log("other users on this machine may be able to read this node's data");
         }
     }
 

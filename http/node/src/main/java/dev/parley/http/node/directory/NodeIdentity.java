@@ -51,7 +51,7 @@ public final class NodeIdentity {
                 "node",
                 configured,
                 "node.id",
-                kept -> "choose another with --data",
+                kept -> "choose another directory with --data",
                 () -> "n-" + randomHex(random, NAME_BYTES));
     }
 
@@ -70,7 +70,7 @@ public final class NodeIdentity {
         String change = "set cluster.id to " + kept + " or remove it on every node";
         return UnfoundedLog.in(this).filter(log -> !log.replaces()).isPresent()
                 ? "the directory was restored under another id, so " + change + ", or restore again with --cluster.id"
-                : "if this is the right directory, " + change + ", otherwise choose another with --data";
+                : "if this is the right directory, " + change + "; otherwise choose another directory with --data";
     }
 
     private String agreed(
@@ -81,8 +81,8 @@ public final class NodeIdentity {
             Supplier<String> first) {
         Optional<String> kept = read(fact);
         if (kept.isPresent() && configured.isPresent() && !kept.equals(configured)) {
-            throw new StartFailure(key + " must be " + kept.get() + " in the data directory " + directory.getParent()
-                    + ", was " + configured.get() + "; " + remedy.apply(kept.get()));
+            throw new StartFailure(key + " is set to " + configured.get() + ", but the data directory "
+                    + directory.getParent() + " belongs to " + kept.get() + "; " + remedy.apply(kept.get()));
         }
         return kept.orElseGet(() -> write(fact, configured.orElseGet(first)));
     }

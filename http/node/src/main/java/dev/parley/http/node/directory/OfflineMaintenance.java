@@ -95,7 +95,8 @@ public final class OfflineMaintenance {
         if (!OfflineTool.RESTORE.isUnfinishedIn(data)
                 && !(holdsOnly(data, "lock", "identity", "lost+found") && holdsOnly(data.resolve("identity")))) {
             throw new StartFailure(
-                    data + " is in use: a backup is restored only into an empty directory; nothing was written");
+                    data + " is not empty, and a backup can only be restored into an empty directory; nothing"
+                            + " was written");
         }
     }
 
@@ -116,7 +117,7 @@ public final class OfflineMaintenance {
             return switch (Archive.verify(archive)) {
                 case Archive.Verdict.Sound(var contents) -> contents;
                 case Archive.Verdict.Damaged damaged ->
-                    throw new StartFailure(archive + " is damaged, " + damaged + "; nothing was written");
+                    throw new StartFailure(archive + " failed verification: " + damaged + "; nothing was written");
             };
         } catch (StoreFailure failure) {
             throw refusal(failure);
@@ -150,7 +151,7 @@ public final class OfflineMaintenance {
 
     static void requireBackup(ArchiveFile file) {
         if (!file.isArchive()) {
-            throw new StartFailure(file + " is no backup");
+            throw new StartFailure(file + " is not a backup");
         }
     }
 

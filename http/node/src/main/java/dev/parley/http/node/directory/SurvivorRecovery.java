@@ -78,8 +78,9 @@ public final class SurvivorRecovery {
         }
         // Whatever can refuse the recovery comes before the marker, so that a refused node can start as before.
         Checkpoint.Description before = TableMigration.inspect(tables);
-        UUID former =
-                before.log().orElseThrow(() -> new StartFailure("the tables in " + tables + " follow no log yet"));
+        UUID former = before.log()
+                .orElseThrow(
+                        () -> new StartFailure("the tables in " + tables + " do not belong to a cluster's log yet"));
         Optional<UnappliedEntries> unapplied = UnappliedEntries.read(directory.zookeeper(), tables);
 
         OfflineTool.RECOVER.begin(directory);

@@ -58,7 +58,7 @@ record UnappliedEntries(List<StoredEntry> entries) {
 
     private static StartFailure refusal(Path zookeeper, String reason) {
         return new StartFailure(
-                reason + "; use another node, or move " + zookeeper + " away to continue with the tables alone");
+                reason + "; use another node, or move " + zookeeper + " aside to continue with only the tables");
     }
 
     static UnappliedEntries in(StoredLog log, TableStore store) {

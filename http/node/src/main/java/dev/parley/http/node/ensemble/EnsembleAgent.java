@@ -80,10 +80,10 @@ public final class EnsembleAgent implements AutoCloseable {
                 round();
             } catch (IOException unavailable) {
                 stale.set(true);
-                LOG.atDebug().setCause(unavailable).log("the ensemble could not be read or updated");
+                LOG.atDebug().setCause(unavailable).log("could not read or update the ZooKeeper ensemble's membership");
             } catch (RuntimeException failure) {
                 stale.set(true);
-                LOG.atError().setCause(failure).log("maintaining the ensemble failed; the next round follows");
+                LOG.atError().setCause(failure).log("maintenance of the ZooKeeper ensemble failed; retrying");
             }
             Duration interval = view.flatMap(EnsembleView::change).isPresent() ? CHANGE_INTERVAL : IDLE_INTERVAL;
             try {
@@ -149,7 +149,7 @@ public final class EnsembleAgent implements AutoCloseable {
     /** Posts the change, and waits until it is committed or {@code expired} says so. */
     ChangeResult request(VoterChange change, BooleanSupplier expired) {
         if (!requesting.tryLock()) {
-            return busy("another change");
+            return busy("another voter change");
         }
         try {
             return requestAlone(change, expired);
@@ -183,13 +183,13 @@ public final class EnsembleAgent implements AutoCloseable {
         mayHavePosted = true;
         try {
             if (!registry.postChange(change)) {
-                return busy("another change");
+                return busy("another voter change");
             }
         } catch (IOException lost) {
             return new ChangeResult.Unknown("the connection to ZooKeeper was lost");
         }
         // From here on no refusal is certain, because the leader may already have submitted the change.
-        String reason = "the leader has not committed it";
+        String reason = "ZooKeeper's leader has not committed the change";
         while (!closed && !expired.getAsBoolean() && pause()) {
             Optional<EnsembleView> current =
                     view.filter(seen -> seen.membership().version() >= versionBefore);
@@ -203,7 +203,7 @@ public final class EnsembleAgent implements AutoCloseable {
                 }
                 case ChangeStep.Refuse refuse -> reason = refuse.reason();
                 case ChangeStep.Wait wait -> reason = wait.reason();
-                case ChangeStep.Reconfigure ready -> reason = "the leader has not committed it";
+                case ChangeStep.Reconfigure ready -> reason = "ZooKeeper's leader has not committed the change";
             }
         }
         withdraw(expired);
@@ -218,7 +218,7 @@ public final class EnsembleAgent implements AutoCloseable {
                 mayHavePosted = false;
                 return;
             } catch (IOException unavailable) {
-                LOG.atDebug().setCause(unavailable).log("a change of the voters could not be withdrawn");
+                LOG.atDebug().setCause(unavailable).log("could not withdraw a voter change");
             }
         } while (!closed && !expired.getAsBoolean() && pause());
     }

@@ -122,7 +122,7 @@ public final class EnsembleGuard {
             case EnsembleChoice.Keep keep -> {
                 if (keep.overridesConfiguration()) {
                     throw new StartFailure(
-                            "the ensemble in " + data + " changed during the start; start the node again");
+                            "the ensemble stored in " + data + " changed during start-up; start the node again");
                 }
             }
             case EnsembleChoice.Refuse refusal -> throw new StartFailure(explain(refusal));
@@ -173,13 +173,14 @@ public final class EnsembleGuard {
     private String explain(EnsembleChoice.Refuse refusal) {
         return switch (refusal) {
             case STANDALONE_WITH_PEERS ->
-                "the data in " + data + " belongs to a single node, and zookeeper.embedded.peers cannot turn it into a"
-                        + " larger ensemble; leave the setting out, start the other nodes with --join, and give them votes with"
-                        + " parley members promote";
+                "the data in " + data
+                        + " belongs to a single node, and zookeeper.embedded.peers cannot turn it into a larger"
+                        + " ensemble; remove the setting, start the other nodes with --join, and make them voters"
+                        + " with parley members promote";
             case MEMBER_WITHOUT_PEERS ->
                 "the data in " + data + " belongs to a member of an ensemble, which must not serve alone; set"
                         + " zookeeper.embedded.peers as before, or delete " + data.resolve("zookeeper/myid")
-                        + " if the other members are gone for good and this node already ran alone";
+                        + " if the other members are permanently lost and this node has already run alone";
         };
     }
 }

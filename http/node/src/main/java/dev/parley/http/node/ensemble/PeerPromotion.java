@@ -72,11 +72,11 @@ public final class PeerPromotion {
             }
             ChangeResult result = voters.change(VoterChange.promote(node), CHANGE_TIMEOUT);
             if (result instanceof ChangeResult.Committed) {
-                LOG.atInfo().log("this node votes now, because it is one of zookeeper.embedded.peers");
+                LOG.atInfo().log("this node is now a voter because it is listed in zookeeper.embedded.peers");
                 deleteMarker();
                 return;
             }
-            LOG.atDebug().addKeyValue("result", result).log("this node did not get its vote yet");
+            LOG.atDebug().addKeyValue("result", result).log("this node has not been promoted to a voter yet");
         }
     }
 
@@ -85,7 +85,10 @@ public final class PeerPromotion {
             Files.deleteIfExists(marker);
             DurableDirectories.forceNameOf(marker);
         } catch (IOException failure) {
-            LOG.atWarn().setCause(failure).log("this node may ask for a vote again at its next start");
+            LOG.atWarn()
+                    .setCause(failure)
+                    .log("could not delete the promotion marker; this node may request promotion"
+                            + " again at its next start");
         }
     }
 }

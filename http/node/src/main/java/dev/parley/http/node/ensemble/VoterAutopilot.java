@@ -66,7 +66,8 @@ public final class VoterAutopilot {
                         Submission.of(new MemberCommand.RemoveMember(node)), ROUND_INTERVAL, result -> LOG.atInfo()
                                 .addKeyValue("member", node)
                                 .addKeyValue("result", result)
-                                .log("cluster.voters has requested the removal of a former voter that stays down"));
+                                .log("requested the removal of a former voter that is still down, because"
+                                        + " cluster.voters is set"));
             }
         }
     }
@@ -90,13 +91,13 @@ public final class VoterAutopilot {
     private boolean request(VoterChange change) {
         ChangeResult result = voters.change(change, CHANGE_TIMEOUT);
         if (result instanceof ChangeResult.Committed) {
-            LOG.atInfo().addKeyValue("change", change).log("cluster.voters has changed the voters");
+            LOG.atInfo().addKeyValue("change", change).log("changed the voters to match cluster.voters");
             return true;
         }
         LOG.atWarn()
                 .addKeyValue("change", change)
                 .addKeyValue("result", result)
-                .log("cluster.voters could not change the voters");
+                .log("could not change the voters to match cluster.voters");
         change.promoted().ifPresent(policy::promotionFailed);
         return false;
     }

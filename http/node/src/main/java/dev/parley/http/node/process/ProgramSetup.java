@@ -82,7 +82,10 @@ final class ProgramSetup {
         try {
             access.clear();
         } catch (IOException failure) {
-            LOG.atWarn().setCause(failure).log("tokens of programs that have ended are left, and void");
+            LOG.atWarn()
+                    .setCause(failure)
+                    .log("could not delete the token files of programs that have exited; the tokens"
+                            + " are no longer valid");
         }
     }
 }

@@ -51,8 +51,9 @@ public final class CertificateWatch {
             Instant now = Instant.ofEpochMilli(epochMillis.getAsLong());
             try {
                 NodeTls tls = NodeTls.open(settings.mode(), settings.files(), hosts(config), now);
-                warnings(config, tls.certificates(), now)
-                        .forEach(why -> LOG.atWarn().addKeyValue("why", why).log("the certificate may be rejected"));
+                warnings(config, tls.certificates(), now).forEach(why -> LOG.atWarn()
+                        .addKeyValue("why", why)
+                        .log("clients or other nodes may reject this node's certificate"));
                 return tls;
             } catch (Unusable unusable) {
                 throw new StartFailure(String.valueOf(unusable.getMessage()), unusable);
@@ -93,7 +94,7 @@ public final class CertificateWatch {
             if (tls.reload(Instant.ofEpochMilli(epochMillis.getAsLong()))) {
                 use.accept(tls.certificates());
                 String expiry = tls.expiry().toString();
-                LOG.atInfo().addKeyValue("expires", expiry).log("new certificates are in use");
+                LOG.atInfo().addKeyValue("expires", expiry).log("loaded the new certificates");
                 events.add(Event.SYSTEM, "certificate_renewed", "", new Field("expires", expiry));
             }
             told = "";
@@ -101,7 +102,9 @@ public final class CertificateWatch {
             String why = String.valueOf(unusable.getMessage());
             if (!why.equals(told)) {
                 told = why;
-                LOG.atError().addKeyValue("why", why).log("new certificates are not used");
+                LOG.atError()
+                        .addKeyValue("why", why)
+                        .log("could not load the new certificates; the previous ones remain in use");
                 events.add(Event.SYSTEM, "certificate_refused", "", new Field("why", why));
             }
         }

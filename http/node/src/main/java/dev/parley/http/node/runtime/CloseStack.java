@@ -19,9 +19,9 @@ public final class CloseStack implements AutoCloseable {
         try {
             resource.close();
         } catch (Exception failure) {
-            throw new IllegalStateException("opened while closing, and did not close", failure);
+            throw new IllegalStateException("a resource was opened during shutdown and could not be closed", failure);
         }
-        throw new IllegalStateException("opened while closing");
+        throw new IllegalStateException("a resource was opened during shutdown");
     }
 
     @Override

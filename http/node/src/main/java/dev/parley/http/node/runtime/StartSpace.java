@@ -28,8 +28,8 @@ public final class StartSpace {
         }
         long free = freeBytes.applyAsLong(place);
         if (free < BYTES_MIN) {
-            err.println("parley: waiting for disk space: " + (free >> 20) + " MiB free in " + place + ", a node needs "
-                    + (BYTES_MIN >> 20) + " MiB to start");
+            err.println("parley: waiting for disk space: " + (free >> 20) + " MiB free in " + place
+                    + ", but a node needs " + (BYTES_MIN >> 20) + " MiB to start");
             err.flush();
         }
         while (free < BYTES_MIN && pause.getAsBoolean()) {

@@ -65,7 +65,7 @@ final class SnapshotClient implements AutoCloseable {
                     json.path("applied").asLong(),
                     Base64.getDecoder().decode(json.path("manifest").asText()));
         } catch (IOException | IllegalArgumentException unreadable) {
-            throw new Refused("an offer that cannot be read: " + unreadable.getMessage());
+            throw new Refused("the snapshot offer is malformed: " + unreadable.getMessage());
         }
     }
 
@@ -99,7 +99,7 @@ final class SnapshotClient implements AutoCloseable {
             }
             return answer.body();
         } catch (JsonProcessingException noNode) {
-            throw new Refused("an answer that no node gives");
+            throw new Refused("the response does not come from a Parley node");
         } catch (IOException failure) {
             throw new Refused(String.valueOf(failure));
         } catch (InterruptedException interrupted) {

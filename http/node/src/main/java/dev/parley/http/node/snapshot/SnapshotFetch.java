@@ -60,7 +60,7 @@ public final class SnapshotFetch implements SnapshotSource {
         LOG.atWarn()
                 .addKeyValue("why", wanted.why())
                 .addKeyValue("above", wanted.above())
-                .log("this node needs the tables of another one and serves nothing new until then");
+                .log("this node needs a snapshot from another node, and cannot serve current data until it has one");
         progress.accept(Optional.of(Rebuild.waiting(wanted.why())));
         Thread.ofPlatform().daemon().name("snapshot").start(() -> run(wanted, arrived));
     }
@@ -74,7 +74,10 @@ public final class SnapshotFetch implements SnapshotSource {
                 String name = peer.orElse("-");
                 try {
                     Incoming incoming = transfer(
-                            client, peer.orElseThrow(() -> new SnapshotClient.Refused("no other node")), wanted, plan);
+                            client,
+                            peer.orElseThrow(() -> new SnapshotClient.Refused("no other node is known")),
+                            wanted,
+                            plan);
                     progress.accept(Optional.empty());
                     arrived.accept(incoming);
                     return;
@@ -85,7 +88,7 @@ public final class SnapshotFetch implements SnapshotSource {
                         LOG.atWarn()
                                 .addKeyValue("from", name)
                                 .addKeyValue("why", failed.getMessage())
-                                .log("no snapshot from there");
+                                .log("could not fetch a snapshot from a peer");
                     }
                     progress.accept(Optional.of(Rebuild.waiting(wanted.why())));
                     pause.of(plan.refused(name));
@@ -132,12 +135,12 @@ public final class SnapshotFetch implements SnapshotSource {
         for (File file : TransferPlan.missing(files, into::has)) {
             for (int failures = 0; !into.has(file); failures++) {
                 if (TransferPlan.givesUp(failures)) {
-                    throw new SnapshotClient.Refused(file.name() + " is not what its hash says");
+                    throw new SnapshotClient.Refused(file.name() + " does not match its checksum");
                 }
                 for (long there = into.bytesOf(file); there < file.sizeBytes(); there = into.bytesOf(file)) {
                     byte[] part = client.read(url, offer, file.name(), there);
                     if (part.length == 0 || pause.isOver()) {
-                        throw new SnapshotClient.Refused(file.name() + " ends too early");
+                        throw new SnapshotClient.Refused(file.name() + " is truncated");
                     }
                     into.append(file, ByteBuffer.wrap(part));
                     shipped += part.length;

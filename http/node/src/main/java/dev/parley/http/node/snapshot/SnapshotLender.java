@@ -87,12 +87,12 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
         Replica.Status status = replica.status();
         OptionalLong trimmed = status.ready() ? trimPoint() : OptionalLong.empty();
         if (trimmed.isEmpty()) {
-            return new Offered.Not("This node is not ready itself.");
+            return new Offered.Not("This node is not ready, so it cannot provide a snapshot.");
         }
         // What is on disk may be seconds old; the newer it is, the less is to be applied after it.
         Optional<Checkpoint> flushed = files.durable(new LogIndex(status.appliedIndex()), FLUSHED_WITHIN);
         return flushed.map(checkpoint -> lend(checkpoint, log, Math.max(above, trimmed.getAsLong())))
-                .orElseGet(() -> new Offered.Not("This node's disk does not keep up."));
+                .orElseGet(() -> new Offered.Not("This node could not flush its tables to disk in time."));
     }
 
     private OptionalLong trimPoint() {
@@ -112,8 +112,9 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
             checkpoint.close();
             return new Offered.Not(
                     helps
-                            ? "This node lends its tables to others already."
-                            : "The state on this node's disk is of entry " + lent.applied() + " of log "
+                            ? "This node is already sending snapshots to other nodes."
+                            : "This node's snapshot is too old or belongs to a different log: it is at entry "
+                                    + lent.applied() + " of log "
                                     + checkpoint.log().map(UUID::toString).orElse("none") + ".");
         }
         String id = ids.get().toString();
@@ -123,7 +124,7 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
                 .addKeyValue("offer", id)
                 .addKeyValue("applied", lent.applied())
                 .addKeyValue("bytes", checkpoint.sizeBytes())
-                .log("lends its tables");
+                .log("offering a snapshot to another node");
         return new Offered.Made(new Offer(id, lent.applied(), checkpoint.manifest()));
     }
 
@@ -145,7 +146,7 @@ public final class SnapshotLender implements SnapshotOffers, AutoCloseable {
                     .findFirst()
                     .map(found -> Arrays.copyOf(part.array(), checkpoint.read(found, from, part)));
         } catch (StoreFailure | IllegalStateException gone) {
-            LOG.atWarn().addKeyValue("offer", offer).setCause(gone).log("what was lent cannot be read any more");
+            LOG.atWarn().addKeyValue("offer", offer).setCause(gone).log("the offered snapshot can no longer be read");
             release(offer);
             return Optional.empty();
         }

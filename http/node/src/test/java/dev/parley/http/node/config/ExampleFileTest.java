@@ -61,7 +61,7 @@ final class ExampleFileTest {
     @Test
     void whatAnAddressOpensDependsOnTheRights() {
         String text = ExampleFile.text().replaceAll("\\s+#?\\s*", " ");
-        assertTrue(text.contains("Until access rights are enforced, anyone who reaches it can read"), text);
+        assertTrue(text.contains("Until access control is enforced, anyone who can reach this address"), text);
         assertFalse(text.contains("no authentication"), text);
     }
 

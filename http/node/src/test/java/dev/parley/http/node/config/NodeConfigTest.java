@@ -159,14 +159,14 @@ final class NodeConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    'http:\\n\\tport: 1'              | line 2 of FILE begins with a tab; YAML wants spaces
+                    'http:\\n\\tport: 1'              | line 2 of FILE starts with a tab; YAML must be indented with spaces
                     'http:\\n  port:21620'           | a space is missing after port: in line 2 of FILE
                     'port:21620'                    | a space is missing after port: in line 1 of FILE
                     'http:\\n  address: ::1\\n  port:1' | a space is missing after port: in line 3 of FILE
                     'http: 1'                       | http in FILE must be a mapping of keys to values
-                    '\\n'                            | the configuration file FILE is empty; leave --config out for the defaults
-                    'http:\\n  port: 1\\n  port: 2'   | http.port is given twice in FILE
-                    'http:\\n  port:'                | http.port has no value (FILE); leave the key out for its default
+                    '\\n'                            | the configuration file FILE is empty; omit --config to use the defaults
+                    'http:\\n  port: 1\\n  port: 2'   | http.port is set twice in FILE
+                    'http:\\n  port:'                | http.port has no value (FILE); remove the key to use its default
                     'http: &a {x: *a}'              | http.x.x.x.x.x.x.x.x.x.x is nested too deeply in FILE
                     """)
     void aSlipInAFileIsSaidInTheWordsOfWhoMadeIt(String text, String message) throws IOException {
@@ -250,19 +250,19 @@ final class NodeConfigTest {
                     http.port          | 70700    | http.port must be a port from 1 to 65535, was 70700 (command line)
                     http.prot          | 7070     | unknown key http.prot in command line; did you mean http.port?
                     quite.else         | 1        | unknown key quite.else in command line
-                    storage.flush-interval | 5    | storage.flush-interval must be a whole number and a unit: 500ms, 30s, 5m or 1h, was 5 (command line)
+                    storage.flush-interval | 5    | storage.flush-interval must be a whole number with a unit, such as 500ms, 30s, 5m or 1h, was 5 (command line)
                     storage.flush-interval | 1ms  | storage.flush-interval must be from 100ms to 1h, was 1ms (command line)
-                    storage.memtable-bytes | 64Mb | storage.memtable-bytes must be a whole number and a unit: 512B, 64KiB, 64MiB or 1GiB, was 64Mb (command line)
+                    storage.memtable-bytes | 64Mb | storage.memtable-bytes must be a whole number with a unit, such as 512B, 64KiB, 64MiB or 1GiB, was 64Mb (command line)
                     storage.memtable-bytes | 1KiB | storage.memtable-bytes must be from 1MiB to 1GiB, was 1KiB (command line)
                     logging.format     | xml      | logging.format must be text or json, was xml (command line)
                     cluster.secret     | short    | cluster.secret must be at least 16 characters without spaces, was 5 characters (command line)
-                    cluster.secret-file | /nowhere/at/all | cluster.secret-file must be a file that can be read, was /nowhere/at/all (command line)
+                    cluster.secret-file | /nowhere/at/all | cluster.secret-file must be a readable file, was /nowhere/at/all (command line)
                     http.address       | 127.0.0.1:7070 | http.address must be a host name or an address, without a port, was 127.0.0.1:7070 (command line)
                     zookeeper.embedded.address | :1 | zookeeper.embedded.address must be a host name or an address, without a port, was :1 (command line)
                     http.stop-delay    | 7s       | http.stop-delay must be from 0s to 6s, was 7s (command line)
-                    node.id            | -n       | node.id must be 1 to 128 letters, digits, '.', '_' or '-', the first a letter or a digit, was -n (command line)
+                    node.id            | -n       | node.id must be 1 to 128 letters, digits, '.', '_' or '-', starting with a letter or digit, was -n (command line)
                     processes.guard-timeout | 3s  | processes.guard-timeout must be from 100ms to 2999ms, was 3s (command line)
-                    processes.user | a b | processes.user must be a user or user:group, each a name or a number, was a b (command line)
+                    processes.user | a b | processes.user must be a user or user:group, as names or numeric ids, was a b (command line)
                     processes.output-files | 1001 | processes.output-files must be from 1 to 1000, was 1001 (command line)
                     processes.commands | a=/bin/ls | processes.commands must be a name and a program with its arguments, as in name=["program","argument"], was a=/bin/ls (command line)
                     zookeeper.embedded.peers | 1=a:1:2:3 | zookeeper.embedded.peers must be a list of <server-id>=<host>:<quorum-port>:<election-port>:<client-port>/<http-port>, was 1=a:1:2:3 (command line)
@@ -296,7 +296,7 @@ final class NodeConfigTest {
             assertThrows(ConfigException.class, () -> new ConfigSources().flag("processes.commands", broken), broken);
         }
         assertRefused(
-                "processes.commands must be of different names, was a=[\"x\"] (command line)",
+                "processes.commands must be a list of commands with unique names, was a=[\"x\"] (command line)",
                 new ConfigSources().flag("processes.commands", "a=[\"x\"]\na=[\"y\"]"));
     }
 
@@ -310,7 +310,7 @@ final class NodeConfigTest {
                         .http()
                         .etcdPort());
         assertRefused(
-                "etcd.port must be another port than http.port, was 7070 (command line)",
+                "etcd.port must be different from http.port, was 7070 (command line)",
                 new ConfigSources().flag("etcd.port", "7070"));
     }
 
@@ -324,7 +324,7 @@ final class NodeConfigTest {
                 new EtcdCompatibility("3.6.4", Duration.ofSeconds(5)),
                 NodeConfig.from(given).http().etcd());
         assertRefused(
-                "etcd.version must be a release of etcd 3, such as 3.5.30, was v3.6 (command line)",
+                "etcd.version must be an etcd 3 version, such as 3.5.30, was v3.6 (command line)",
                 new ConfigSources().flag("etcd.version", "v3.6"));
     }
 
@@ -341,7 +341,7 @@ final class NodeConfigTest {
     @Test
     void externalAndEmbeddedZooKeeperExcludeEachOther() {
         assertRefused(
-                "zookeeper.embedded.client-port must be left out when zookeeper.connect is given, was 2181 (command line)",
+                "zookeeper.embedded.client-port must be omitted when zookeeper.connect is set, was 2181 (command line)",
                 new ConfigSources()
                         .flag("zookeeper.connect", "127.0.0.1:2181")
                         .flag("zookeeper.embedded.client-port", "2181"));
@@ -350,7 +350,7 @@ final class NodeConfigTest {
     @Test
     void anEnsembleIsOfOneThreeOrFiveAndContainsThisNode() {
         assertRefused(
-                "zookeeper.embedded.peers must be 1, 3 or 5 servers, was 2",
+                "zookeeper.embedded.peers must list 1, 3 or 5 servers, but lists 2",
                 new ConfigSources()
                         .flag("zookeeper.embedded.peers", PEERS.substring(0, PEERS.lastIndexOf(',')))
                         .flag("zookeeper.embedded.server-id", "1"));
@@ -362,7 +362,7 @@ final class NodeConfigTest {
     @Test
     void anEnsembleOfSeveralNeedsASecretThatAllKnow() {
         assertRefused(
-                "cluster.secret must be the same on every peer of an embedded ensemble, was not given;"
+                "cluster.secret is not set, but all peers of an embedded ensemble need the same secret;"
                         + " set PARLEY_CLUSTER_SECRET or cluster.secret-file",
                 new ConfigSources().flag("zookeeper.embedded.peers", PEERS).flag("zookeeper.embedded.server-id", "1"));
     }
@@ -379,7 +379,7 @@ final class NodeConfigTest {
     void aKeyGivenTwiceOrAFileThatIsNoYamlIsRefused() throws IOException {
         Path twice = yaml("http:\n  port: 1\nhttp.port: 2\n");
         assertEquals(
-                "http.port is given twice in " + twice,
+                "http.port is set twice in " + twice,
                 assertThrows(ConfigException.class, () -> new ConfigSources().file(twice))
                         .getMessage());
         Path broken = Files.writeString(directory.resolve("broken.yaml"), "http: [1\n");
@@ -390,7 +390,7 @@ final class NodeConfigTest {
         assertThrows(ConfigException.class, () -> new ConfigSources().file(repeated));
         Path missing = directory.resolve("missing.yaml");
         assertEquals(
-                "there is no configuration file " + missing,
+                "the configuration file " + missing + " does not exist",
                 assertThrows(ConfigException.class, () -> new ConfigSources().file(missing))
                         .getMessage());
     }

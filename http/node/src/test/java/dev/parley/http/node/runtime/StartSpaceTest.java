@@ -26,7 +26,7 @@ class StartSpaceTest {
     void aNodeWaitsForSpaceAndSaysSoOnce() {
         Queue<Long> free = new ArrayDeque<>(List.of(3L << 20, 3L << 20, 64L << 20));
         assertEquals(
-                "parley: waiting for disk space: 3 MiB free in " + directory + ", a node needs 32 MiB to start\n",
+                "parley: waiting for disk space: 3 MiB free in " + directory + ", but a node needs 32 MiB to start\n",
                 told(free));
         assertEquals(0, free.size());
     }
