@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.parley</groupId>
     <artifactId>parley</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -267,11 +267,32 @@
         </plugins>
       </build>
     </profile>
-    <!-- Packages for machines without Java: ./mvnw package -Pdist -DskipTests -->
+    <!-- The files of a release, including the packages for machines without Java: ./mvnw package -Pdist -DskipTests -->
     <profile>
       <id>dist</id>
       <build>
         <plugins>
+          <!-- Lists the libraries in parley.jar. The script below adds the Java runtime of the packages. -->
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>bill-of-materials</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputFormat>json</outputFormat>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -284,6 +305,10 @@
                 </goals>
                 <configuration>
                   <executable>${project.basedir}/../src/package/build</executable>
+                  <arguments>
+                    <argument>--bom</argument>
+                    <argument>${project.build.directory}/bom.json</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.parley</groupId>
     <artifactId>parley</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -44,6 +44,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.parley.client</Automatic-Module-Name>
+              <Implementation-Version>${project.version}</Implementation-Version>
             </manifestEntries>
           </archive>
         </configuration>

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Tests whether a Parley cluster keeps its promises while faults happen, and judges recorded histories.",
         mixinStandardHelpOptions = true,
-        version = "parley consistency 0.1.0",
+        versionProvider = Main.ManifestVersion.class,
         subcommands = {
             ListCommand.class,
             RunCommand.class,
@@ -35,6 +35,15 @@ public final class Main implements Runnable {
     private CommandSpec spec;
 
     private Main() {}
+
+    /** Reads the version that the build wrote into the manifest of the jar. */
+    static final class ManifestVersion implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version = Main.class.getPackage().getImplementationVersion();
+            return new String[] {"parley consistency " + (version == null ? "development" : version)};
+        }
+    }
 
     public static void main(String[] arguments) {
         CommandLine line = commandLine();
