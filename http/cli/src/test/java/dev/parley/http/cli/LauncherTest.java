@@ -2,6 +2,7 @@ package dev.parley.http.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.command.EntryCodec;
@@ -14,8 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -23,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The script {@code parley}, copied to where there is nothing to build. */
 final class LauncherTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
     @TempDir
     Path directory;
 
@@ -107,7 +108,7 @@ final class LauncherTest {
         Files.writeString(directory.resolve("pom.xml"), "<project>\n  <version>1.2</version>\n</project>\n");
         executable(directory.resolve("mvnw"), "#!/bin/sh\necho '[ERROR] built'\nexit 1\n");
         Path jar = jar();
-        var later = Files.getLastModifiedTime(jar).toInstant().plusSeconds(10);
+        var later = Files.getLastModifiedTime(jar).toInstant().plus(Duration.ofDays(1));
         Files.setLastModifiedTime(jar, FileTime.from(later));
         words("", "kv");
 
@@ -156,11 +157,11 @@ final class LauncherTest {
             nodes.add(start(Map.of("PARLEY_JAVA_HOME", home.toString()), "node"));
             Files.createFile(rest);
             for (Process node : nodes) {
-                var output = CompletableFuture.supplyAsync(() -> node.inputReader()
+                var output = assertTimeoutPreemptively(TIMEOUT, () -> node.inputReader()
                         .lines()
                         .filter(line -> line.equals("half") || line.equals("whole"))
                         .findFirst());
-                assertEquals(Optional.of("whole"), output.get(20, TimeUnit.SECONDS));
+                assertEquals(Optional.of("whole"), output);
             }
         } finally {
             for (Process node : nodes) {
@@ -171,14 +172,26 @@ final class LauncherTest {
 
     @Test
     void theFirstStartWaitsForNothingAndLaterOnesHaveACache() throws Exception {
-        jar();
+        backdate(jar());
         Path made = directory.resolve("http/target").toRealPath();
+        // The background training starts through nice. This replacement holds it back, because it could otherwise
+        // finish before the first start looks for a cache. It also keeps the priority, so the training cannot starve.
+        Path tools = Files.createDirectory(directory.resolve("tools"));
+        Path hold = Files.createFile(tools.resolve("nice.hold"));
+        executable(tools.resolve("nice"), """
+                #!/bin/sh
+                while [ -e "$0.hold" ]; do sleep 0.05; done
+                shift 2
+                exec "$@"
+                """);
         Map<String, String> environment =
-                Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString());
+                Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString(), "PATH", tools + ":" + System.getenv("PATH"));
         String usesCache = "-XX:AOTCache=" + made.resolve("parley-25.aot");
 
-        assertFalse(run(0, environment, "dev").contains(usesCache));
-        Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> {
+        List<String> firstStart = assertTimeoutPreemptively(TIMEOUT, () -> run(0, environment, "dev"));
+        assertFalse(firstStart.contains(usesCache));
+        Files.delete(hold);
+        Awaitility.await().atMost(TIMEOUT).until(() -> {
             try (var files = Files.list(made)) {
                 List<String> names =
                         files.map(file -> file.getFileName().toString()).toList();
@@ -203,7 +216,7 @@ final class LauncherTest {
 
     @Test
     void whoMayNotWriteBesideTheJarHasACacheOfItsOwn() throws Exception {
-        Path made = jar().getParent();
+        Path made = backdate(jar()).getParent();
         Path own = Files.createDirectory(directory.resolve("own"));
         Map<String, String> environment =
                 Map.of("PARLEY_JAVA_HOME", jdk("25.0.1").toString(), "XDG_CACHE_HOME", own.toString());
@@ -224,6 +237,11 @@ final class LauncherTest {
     private Path jar() throws IOException {
         Path jar = Files.createDirectories(directory.resolve("http/target")).resolve("parley.jar");
         return Files.writeString(jar, "");
+    }
+
+    /** A cache must be strictly newer than its jar, but files written within one clock tick can have the same time. */
+    private static Path backdate(Path jar) throws IOException {
+        return Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
     }
 
     /** One that prints what it is given, a word a line, and the locale; and makes a cache when it is to. */
