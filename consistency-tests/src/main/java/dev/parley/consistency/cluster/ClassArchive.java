@@ -21,6 +21,9 @@ final class ClassArchive {
     /** By jar, also when none could be made, so that it is tried once only. */
     private static final Map<Path, Optional<Path>> KNOWN = new ConcurrentHashMap<>();
 
+    /** The training starts a cluster of this size, whose nodes listen on consecutive ports. */
+    private static final int TRAINING_NODES = 3;
+
     private ClassArchive() {}
 
     /**
@@ -66,7 +69,8 @@ final class ClassArchive {
         try (ReservedPorts ports = new ReservedPorts()) {
             List<String> command = new ArrayList<>(jvm);
             command.addAll(List.of("-XX:AOTCacheOutput=" + made, "-jar", jar.toString(), "train"));
-            command.addAll(List.of("--data", directory.toString(), "--port", Integer.toString(ports.take())));
+            int firstPort = ports.takeConsecutive(TRAINING_NODES);
+            command.addAll(List.of("--data", directory.toString(), "--port", Integer.toString(firstPort)));
             if (Shell.end(command).exit() != 0 || !Files.exists(made)) {
                 return Optional.empty();
             }

@@ -65,6 +65,20 @@ public final class ReservedPorts implements AutoCloseable {
         return ports;
     }
 
+    /** Reserves consecutive ports and returns the first. The ports of shorter runs before them stay reserved too. */
+    int takeConsecutive(int count) {
+        int first = take();
+        int last = first;
+        while (last - first + 1 < count) {
+            int port = take();
+            if (port != last + 1) {
+                first = port;
+            }
+            last = port;
+        }
+        return first;
+    }
+
     private boolean reserve(int port) {
         FileLock lock;
         try {

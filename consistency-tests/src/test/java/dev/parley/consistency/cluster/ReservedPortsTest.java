@@ -84,6 +84,19 @@ class ReservedPortsTest {
     }
 
     @Test
+    void consecutivePortsAvoidThoseOfOtherClustersAndAreAllReserved() {
+        try (ReservedPorts other = new ReservedPorts(SAME_START + 1);
+                ReservedPorts training = new ReservedPorts(SAME_START)) {
+            int before = other.take();
+            int first = training.takeConsecutive(3);
+
+            for (int port : List.of(before, other.take(), other.take())) {
+                assertTrue(port < first || port > first + 2, port + " is among the three ports from " + first);
+            }
+        }
+    }
+
+    @Test
     void takenAreGivenInOrderAndOnce() {
         try (ReservedPorts ports = new ReservedPorts(SAME_START)) {
             List<Integer> taken = Arrays.stream(ports.take(100)).boxed().toList();
