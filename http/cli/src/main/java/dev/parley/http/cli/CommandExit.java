@@ -31,7 +31,7 @@ final class CommandExit {
         if (terminal.bytesOut().kind() == StreamKind.PIPE) {
             return ExitCode.PIPE_CLOSED;
         }
-        terminal.err().println("parley: the output could not be written: " + FileFailure.sentence(failure));
+        terminal.err().println("parley: cannot write to standard output: " + FileFailure.sentence(failure));
         return exitCode == ExitCode.OK ? ExitCode.OUTPUT_LOST : exitCode;
     }
 
@@ -70,10 +70,10 @@ final class CommandExit {
                 .findFirst()
                 .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
-        return "a fault of the program, not of yours: " + failure.getClass().getSimpleName() + place;
+        return "internal error, which is a bug in Parley: " + failure.getClass().getSimpleName() + place;
     }
 
     static String unusable(InvalidPathException path) {
-        return "no file can be named " + path.getInput() + " in this locale; set LC_ALL=C.UTF-8";
+        return "the file name " + path.getInput() + " cannot be encoded in the current locale; set LC_ALL=C.UTF-8";
     }
 }

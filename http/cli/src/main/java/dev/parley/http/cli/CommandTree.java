@@ -100,9 +100,9 @@ public final class CommandTree {
                 // An argument that begins with @ is what was typed, and not the words of a file.
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, CommandTree::path)
-                .registerConverter(int.class, OneLine.number(Integer::valueOf, "an int"))
-                .registerConverter(long.class, OneLine.number(Long::valueOf, "a long"))
-                .registerConverter(Long.class, OneLine.number(Long::valueOf, "a long"))
+                .registerConverter(int.class, OneLine.number(Integer::valueOf, "a 32-bit integer"))
+                .registerConverter(long.class, OneLine.number(Long::valueOf, "a 64-bit integer"))
+                .registerConverter(Long.class, OneLine.number(Long::valueOf, "a 64-bit integer"))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
                 .setUsageHelpAutoWidth(terminal.bytesOut().kind() == StreamKind.TERMINAL)
                 .setAbbreviatedOptionsAllowed(false)
@@ -165,7 +165,7 @@ public final class CommandTree {
         }
         spec.addOption(OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
-                .description("Shows this.")
+                .description("Show this help.")
                 .build());
         spec.usageMessage().sortOptions(false).abbreviateSynopsis(true);
         // A command is there once for each of its names.
@@ -318,12 +318,12 @@ public final class CommandTree {
         @CommandLine.Option(
                 names = {"-V", "--version"},
                 versionHelp = true,
-                description = "Prints the version, the commit and the format level.")
+                description = "Print the version, the commit and the data format level.")
         boolean version;
 
         @Override
         public void run() {
-            throw usageError("a command is missing");
+            throw usageError("missing command");
         }
 
         static final class Versions implements CommandLine.IVersionProvider {

@@ -34,9 +34,8 @@ public final class Main {
         Optional<List<String>> typed = StartWords.arguments(arguments);
         if (typed.isEmpty()) {
             terminal.err()
-                    .println(
-                            "parley: an argument is not text in UTF-8, so nothing was done; give a value of other bytes"
-                                    + " by standard input");
+                    .println("parley: an argument is not valid UTF-8, so the command was not run; pass"
+                            + " binary values on standard input");
             System.exit(ExitCode.USAGE);
         }
         int exitCode = run(typed.orElseThrow(), terminal);

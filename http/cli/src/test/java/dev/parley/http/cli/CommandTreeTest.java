@@ -39,10 +39,10 @@ final class CommandTreeTest {
         frobnicate                   | unknown command frobnicate
         trian                        | unknown command trian
         kv gte a                     | unknown command gte; did you mean get?
-        kv                           | a command is missing: get, put, del, ls, watch, history, txn, export, load, restore or compact
-        config                       | a command is missing: get, list, set, seal, secrets, explain, delete, plan, apply, watch, history, diff, rollback, instances, acks, ack, rollout, schema, review, protect, unprotect, protections, freeze, unfreeze or freezes
-        config rollout               | a command is missing: start, list, show, watch, pause, continue, finish or abort
-        config rollout start a 1 --stage 5% | --stage must be who and for how long, such as 5%:10m, was 5%
+        kv                           | missing subcommand; expected get, put, del, ls, watch, history, txn, export, load, restore or compact
+        config                       | missing subcommand; expected get, list, set, seal, secrets, explain, delete, plan, apply, watch, history, diff, rollback, instances, acks, ack, rollout, schema, review, protect, unprotect, protections, freeze, unfreeze or freezes
+        config rollout               | missing subcommand; expected start, list, show, watch, pause, continue, finish or abort
+        config rollout start a 1 --stage 5% | --stage must have the form instances:duration, such as 5%:10m or zone=a:30m, but was 5%
         config get                   | a path is missing, or --as
         bench --clinets 3            | unknown flag --clinets; did you mean --clients?
         bench --clinets=3            | unknown flag --clinets; did you mean --clients?
@@ -57,12 +57,12 @@ final class CommandTreeTest {
         bench --duration 10          | --duration must be a whole number and a unit, such as 10s, was 10
         bench --clients 0            | --clients must be from 1 to 20000, was 0
         bench --target ftp://x       | --target must be a URL such as http://127.0.0.1:7070, was ftp://x
-        import                       | a command is missing: etcd
-        import etcd                  | either --from or --file is needed
-        import etcd --file a --follow | a file cannot be followed
-        import etcd --from ftp://x   | --from must be a URL such as http://127.0.0.1:7070, was ftp://x
+        import                       | missing subcommand; expected etcd
+        import etcd                  | specify either --from or --file
+        import etcd --file a --follow | --follow cannot be combined with --file; use --from to follow a running etcd cluster
+        import etcd --from ftp://x   | --from must be a URL such as http://127.0.0.1:7070, but was ftp://x
         export etcd                  | Missing required parameter: '<file>'
-        cluster --nodes 0            | --nodes must be from 1 to 9, was 0
+        cluster --nodes 0            | --nodes must be from 1 to 9, but was 0
         """)
     void aWrongCommandLineIsOneSentenceThatHelpsAndExits64(String line, String sentence) {
         int exitCode = run(line.split(" "));
@@ -160,6 +160,15 @@ final class CommandTreeTest {
     }
 
     @Test
+    void optionHelpIsNotWrappedInsideAnAddressOrAFileName() {
+        run("config", "rollout", "start", "--help");
+        run("cluster", "--help");
+        for (String word : List.of("http://127.0.0.1:7070", "50%,zone=b:1h", "./data/cluster", "cluster.voters")) {
+            assertTrue(out.toString().contains(word), out.toString());
+        }
+    }
+
+    @Test
     void shellsGetWhatCompletesTheirLines() {
         assertEquals(ExitCode.OK, run("completion", "bash"), err.toString());
         assertTrue(out.toString().contains("complete -F _complete_parley"), out.toString());
@@ -209,7 +218,8 @@ final class CommandTreeTest {
 
         assertEquals(ExitCode.UNAVAILABLE, run("kv", "get", "a", "--endpoint", url));
         assertEquals(
-                "parley: no node answers at " + url + "; start one with parley dev, or name one with --endpoint\n",
+                "parley: no node answers at " + url
+                        + "; start one with parley dev, or specify another address with --endpoint\n",
                 err.toString());
     }
 

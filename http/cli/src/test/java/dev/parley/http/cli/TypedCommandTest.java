@@ -119,7 +119,7 @@ final class TypedCommandTest {
             try (var full = new FileOutputStream("/dev/full")) {
                 assertEquals(ExitCode.OUTPUT_LOST, run(StreamKind.OTHER, full, command.split(" ")), command);
             }
-            assertEquals("parley: the output could not be written: No space left on device\n", said(), command);
+            assertEquals("parley: cannot write to standard output: No space left on device\n", said(), command);
         }
         assertEquals("2", node.get("/v1/kv/k"));
     }
@@ -145,7 +145,7 @@ final class TypedCommandTest {
     @Test
     void atATerminalAValueEndsItsLineAndIsAskedFor() {
         run(StreamKind.TERMINAL, out, "kv", "put", "typed");
-        assertEquals("reading the value from here; Ctrl-D ends it\n", said());
+        assertEquals("reading the value from standard input; press Ctrl-D to finish\n", said());
         assertEquals("typed\n", node.get("/v1/kv/typed"));
 
         run("kv", "put", "k", "hello");
@@ -172,22 +172,22 @@ final class TypedCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    backup --out /no/such/directory/b           | 1  | there is no directory /no/such/directory
-                    kv ls --limit 0                             | 64 | --limit must be 1 or more, was 0
-                    config history --limit 0                    | 64 | --limit must be 1 or more, was 0
-                    restore missing --data new                  | 1  | there is no missing
+                    backup --out /no/such/directory/b           | 1  | the directory /no/such/directory does not exist
+                    kv ls --limit 0                             | 64 | --limit must be 1 or more, but was 0
+                    config history --limit 0                    | 64 | --limit must be 1 or more, but was 0
+                    restore missing --data new                  | 1  | missing does not exist
                     verify pom.xml                              | 1  | pom.xml is not a backup
                     semaphore --help                            | 64 | unknown command semaphore
                     get a                                       | 64 | unknown command get; did you mean kv get?
                     watch a                                     | 64 | unknown command watch; did you mean kv watch?
-                    process start p k --arguments {"a":1}{"b":2} | 64 | --arguments must be a JSON object, was {"a":1}{"b":2}
+                    process start p k --arguments {"a":1}{"b":2} | 64 | --arguments must be a JSON object, but was {"a":1}{"b":2}
                     --endpoint x                                | 64 | unknown flag --endpoint
-                    kv put k v --ttl=                           | 64 | --ttl must not be empty; leave it out if nothing is meant
-                    kv put k v --if-revision -1                 | 64 | --if-revision must be 0 or more, was -1
-                    config ack app a 1 --rejected=              | 64 | --rejected must not be empty; leave it out if nothing is meant
-                    config watch --from=-5                      | 64 | --from must be 0 or more, was -5
-                    config diff 1 -5                            | 64 | <to> must be 0 or more, was -5
-                    prove k --since=                            | 64 | --since must not be empty; leave it out if nothing is meant
+                    kv put k v --ttl=                           | 64 | --ttl must not be empty; specify a value or omit the flag
+                    kv put k v --if-revision -1                 | 64 | --if-revision must be 0 or more, but was -1
+                    config ack app a 1 --rejected=              | 64 | --rejected must not be empty; specify a value or omit the flag
+                    config watch --from=-5                      | 64 | --from must be 0 or more, but was -5
+                    config diff 1 -5                            | 64 | <to> must be 0 or more, but was -5
+                    prove k --since=                            | 64 | --since must not be empty; specify a value or omit the flag
                     kv put k --frobnicate                       | 64 | unknown flag --frobnicate; if it is a value, put -- before it
                     """)
     void theMessageNamesTheCause(String line, int exitCode, String sentence) {
@@ -247,7 +247,7 @@ final class TypedCommandTest {
                 run("kv", "get", "k", "--endpoint", node.url().replace("http:", "https:")));
         assertTrue(
                 said().endsWith(
-                                "; PARLEY_CA_FILE names the authority of its certificate, and a node without one speaks plain http://\n"),
+                                "; set PARLEY_CA_FILE to the cluster's CA certificate, or use http:// if the node does not use TLS\n"),
                 said());
     }
 
@@ -290,7 +290,7 @@ final class TypedCommandTest {
         node.submit(new LeaseCommand.RevokeLease(1));
 
         assertEquals(ExitCode.FAILED, running.get(20, TimeUnit.SECONDS));
-        assertTrue(said().contains("the lock nightly was lost, and the program was ended"), said());
+        assertTrue(said().contains("the lock nightly was lost, and the program was stopped"), said());
     }
 
     @Test

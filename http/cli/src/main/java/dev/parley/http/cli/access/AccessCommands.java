@@ -25,17 +25,19 @@ public final class AccessCommands {
     public static CommandLine access() {
         return CommandGroup.of(
                 "access",
-                "Shows and sets how rights are enforced, and says who may do what.",
+                "Turns access control on or off, and checks permissions.",
                 new Show(),
-                CommandGroup.named("off", "Turns rights off: everybody may do everything.", new SetMode("off")),
+                CommandGroup.named(
+                        "off", "Turns access control off, so that no request needs a permission.", new SetMode("off")),
                 CommandGroup.named(
                         "observe",
-                        "Refuses nothing, and notes for parley access report what enforced rights would" + " refuse.",
+                        "Allows all requests, but records those that lack a permission. Use parley"
+                                + " access report to list them.",
                         new SetMode("observe")),
                 CommandGroup.named(
                         "enforce",
-                        "Refuses every request whose user lacks the right to it. Make an administrator first,"
-                                + " with parley admin.",
+                        "Enforces access control, so that requests without the required permission are"
+                                + " refused. Create an administrator with parley admin first.",
                         new SetMode("enforce")),
                 new Report(),
                 new Can());
@@ -96,7 +98,7 @@ public final class AccessCommands {
 
     // -- how rights are enforced ------------------------------------------------------------------------------------
 
-    @Command(name = "show", description = "Prints how rights are enforced, and who asks.")
+    @Command(name = "show", description = "Shows the access control mode and your user name.")
     static final class Show extends Asking {
         @Override
         public void run() {
@@ -122,15 +124,16 @@ public final class AccessCommands {
                 for (JsonNode user : get("/v1/access/users").json().path("users")) {
                     if (user.path("roles").toString().contains("\"root\"")) {
                         terminal.out()
-                                .println("may do everything: "
-                                        + user.path("name").asText());
+                                .println("administrator: " + user.path("name").asText());
                     }
                 }
             }
         }
     }
 
-    @Command(name = "report", description = "Prints what this node would have refused since rights are observed.")
+    @Command(
+            name = "report",
+            description = "Lists the requests that a node allowed in observe mode although they lacked a permission.")
     static final class Report extends Asking {
         @Override
         public void run() {
@@ -143,7 +146,7 @@ public final class AccessCommands {
                 String kind = made.path("kind").asText();
                 terminal.out()
                         .println("The " + kind + " " + made.path("name").asText()
-                                + " belongs to no user. Put it again before rights are enforced.");
+                                + " has no owner. Create it again as a user before you enforce access control.");
             }
         }
 
@@ -157,16 +160,19 @@ public final class AccessCommands {
         }
     }
 
-    @Command(name = "can", description = "Says whether a user may do something, and if not, what is missing.")
+    @Command(
+            name = "can",
+            description = "Checks whether a user has a permission. Exits with 1 if the user does not have it.")
     static final class Can extends Asking {
-        @Parameters(index = "0", paramLabel = "<user>")
+        @Parameters(index = "0", paramLabel = "<user>", description = "The user whose permission to check.")
         String user = "";
 
         @Parameters(
                 index = "1..*",
                 arity = "2..3",
                 paramLabel = "<permission>",
-                description = "Verb, kind and name, as in: write key orders/7")
+                description =
+                        "The permission to check, as a verb, a resource kind and a name, such as: write key orders/7")
         List<String> permission = List.of();
 
         @Override
@@ -184,7 +190,7 @@ public final class AccessCommands {
                     answer,
                     allowed
                             ? "yes: " + user + " " + through
-                            : "no: " + user + " lacks " + said.path("missing").asText() + "; it " + through);
+                            : "no: " + user + " lacks " + said.path("missing").asText() + "; the user " + through);
             if (!allowed) {
                 throw new CommandFailure(ExitCode.FAILED, user + " may not " + asked);
             }

@@ -17,7 +17,7 @@ final class ClaimOptions {
             names = "--issuer",
             converter = OneLine.class,
             paramLabel = "<issuer>",
-            description = "Lets JWTs from this issuer act as the user. Needs --claim.")
+            description = "Let JWTs from this issuer authenticate as the user. Requires --claim.")
     @Nullable
     String issuer;
 
@@ -35,14 +35,14 @@ final class ClaimOptions {
             return fields;
         }
         if (issuer == null || issuer.isEmpty() || claims.isEmpty()) {
-            throw new CommandFailure(ExitCode.USAGE, "--issuer and at least one --claim must be given together");
+            throw new CommandFailure(ExitCode.USAGE, "--issuer and at least one --claim must be specified together");
         }
         ObjectNode values = fields.put("issuer", issuer).putObject("claims");
         for (String claim : claims) {
             String[] parts = claim.split("=", 2);
             if (parts.length < 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
                 throw new CommandFailure(
-                        ExitCode.USAGE, "--claim must be a name and a value, as in ref=refs/heads/main");
+                        ExitCode.USAGE, "--claim must have the form name=value, such as ref=refs/heads/main");
             }
             if (values.has(parts[0])) {
                 throw new CommandFailure(

@@ -41,7 +41,7 @@ public final class IssuerCommands {
                 new ListIssuers(),
                 CommandGroup.named(
                         "remove",
-                        "Deletes an issuer, and the users of the people who signed in through it.",
+                        "Deletes an issuer, and the users that were created by signing in through it.",
                         new UserCommands.Remove("issuers")));
     }
 
@@ -57,9 +57,9 @@ public final class IssuerCommands {
     @Command(
             name = "put",
             aliases = "set",
-            description = "Creates an issuer, or replaces all of its settings. Needs the role root.")
+            description = "Creates an issuer, or replaces all of its settings. Requires the root role.")
     static final class PutIssuer extends AccessCommands.Asking {
-        @Parameters(paramLabel = "<issuer>")
+        @Parameters(paramLabel = "<issuer>", description = "A name of your choice for the issuer.")
         String name = "";
 
         @Option(
@@ -67,7 +67,7 @@ public final class IssuerCommands {
                 required = true,
                 converter = OneLine.class,
                 paramLabel = "<url>",
-                description = "The exact value of the claim iss in its tokens.")
+                description = "The issuer's URL, exactly as it appears in the iss claim of its tokens.")
         String url = "";
 
         @Option(
@@ -75,20 +75,22 @@ public final class IssuerCommands {
                 required = true,
                 converter = OneLine.class,
                 paramLabel = "<audience>",
-                description = "A value that the claim aud must contain. Also the client id with which people sign in.")
+                description = "The value that a token's aud claim must contain. It is also the client id for single"
+                        + " sign-on.")
         String audience = "";
 
         @Option(
                 names = "--keys",
                 paramLabel = "<file>",
-                description = "A JSON Web Key Set. Without it, nodes fetch the keys from the issuer.")
+                description = "Read the issuer's signing keys from this JSON Web Key Set. Default: the nodes fetch"
+                        + " the keys from the issuer.")
         @Nullable
         Path keys;
 
         @Option(
                 names = "--issuer-ca",
                 paramLabel = "<file>",
-                description = "The CA of the issuer's TLS certificate, in PEM format.")
+                description = "The certificate of the CA that signed the issuer's TLS certificate, in PEM format.")
         @Nullable
         Path ca;
 
@@ -96,35 +98,35 @@ public final class IssuerCommands {
                 names = "--group",
                 converter = OneLine.class,
                 paramLabel = "<group=role>",
-                description = "Lets the members of a group sign in with this role. Can be repeated.")
+                description = "Let the members of a group sign in with this role. Can be repeated.")
         List<String> groups = new ArrayList<>();
 
         @Option(
                 names = "--groups-claim",
                 converter = OneLine.class,
                 paramLabel = "<claim>",
-                description = "The claim that lists a person's groups. Default: groups")
+                description = "The claim that lists a person's groups. Default: groups.")
         String groupsClaim = "";
 
         @Option(
                 names = "--name-claim",
                 converter = OneLine.class,
                 paramLabel = "<claim>",
-                description = "The claim that becomes a person's user name. Default: email")
+                description = "The claim that becomes a person's user name. Default: email.")
         String nameClaim = "";
 
         @Option(
                 names = "--scope",
                 converter = OneLine.class,
                 paramLabel = "<scope>",
-                description = "A scope to request in addition to openid. Can be repeated. Default: email and profile")
+                description = "A scope to request in addition to openid. Can be repeated. Default: email and profile.")
         List<String> scopes = new ArrayList<>();
 
         @Option(
                 names = "--client-secret-file",
                 paramLabel = "<file>",
-                description =
-                        "The secret of a confidential client. An empty file removes the stored secret, which is otherwise kept.")
+                description = "Read the OAuth client secret from this file. An empty file deletes the stored"
+                        + " secret. Default: keep the stored secret.")
         @Nullable
         Path clientSecret;
 
@@ -132,7 +134,7 @@ public final class IssuerCommands {
                 names = "--console-url",
                 converter = OneLine.class,
                 paramLabel = "<url>",
-                description = "The cluster's address as browsers reach it.")
+                description = "The URL at which browsers reach the cluster.")
         String consoleUrl = "";
 
         @Override
@@ -158,7 +160,8 @@ public final class IssuerCommands {
                 int separator = mapping.lastIndexOf('='); // the names of LDAP groups contain equals signs
                 if (separator <= 0) {
                     throw new CommandFailure(
-                            ExitCode.USAGE, "--group must be a group and a role, as in /orders-team=orders-editor");
+                            ExitCode.USAGE,
+                            "--group must have the form group=role, such as /orders-team=orders-editor");
                 }
                 roles.withArrayProperty(mapping.substring(0, separator)).add(mapping.substring(separator + 1));
             }
@@ -178,7 +181,7 @@ public final class IssuerCommands {
             try {
                 return Endpoint.JSON.readTree(read(file));
             } catch (IOException malformed) {
-                throw new CommandFailure(ExitCode.USAGE, file + " must hold a JSON Web Key Set: {\"keys\":[…]}");
+                throw new CommandFailure(ExitCode.USAGE, file + " must contain a JSON Web Key Set: {\"keys\":[…]}");
             }
         }
 
@@ -186,7 +189,8 @@ public final class IssuerCommands {
             try (InputStream in = Files.newInputStream(file)) {
                 byte[] content = in.readNBytes(FILE_BYTES_MAX + 1);
                 if (content.length > FILE_BYTES_MAX) {
-                    throw new CommandFailure(ExitCode.USAGE, file + " has more than " + FILE_BYTES_MAX + " bytes");
+                    throw new CommandFailure(
+                            ExitCode.USAGE, file + " exceeds the size limit of " + FILE_BYTES_MAX + " bytes");
                 }
                 return TextFile.decode(file.toString(), content);
             } catch (ConfigException otherEncoding) {
@@ -200,7 +204,8 @@ public final class IssuerCommands {
     @Command(
             name = "list",
             aliases = "ls",
-            description = "Prints all issuers, and warns of keys that cannot be fetched. --json shows all settings.")
+            description = "Lists the issuers, and warns if their signing keys cannot be fetched. Use --json to see"
+                    + " all settings.")
     static final class ListIssuers extends AccessCommands.Asking {
         @Override
         public void run() {

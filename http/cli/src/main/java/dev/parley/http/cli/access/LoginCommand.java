@@ -28,8 +28,9 @@ public final class LoginCommand extends AskingCommand {
     @Override
     public void run() {
         SavedLogins logins = SavedLogins.of(terminal.environment())
-                .orElseThrow(() ->
-                        new CommandFailure(ExitCode.USAGE, "set HOME or XDG_STATE_HOME to a directory for the token"));
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.USAGE,
+                        "there is no directory in which to save the token; set HOME or XDG_STATE_HOME"));
         List<NodeUrl> nodes = endpoint.nodes(terminal);
         JsonNode issuer = chooseIssuer();
         logins.createDirectory();
@@ -67,7 +68,8 @@ public final class LoginCommand extends AskingCommand {
         if (offered.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "this cluster has no single sign-on; an administrator can set it up with parley issuer put --group");
+                    "single sign-on is not configured for this cluster; an administrator can set it up"
+                            + " with parley issuer put --group");
         }
         List<JsonNode> matching = offered.valueStream()
                 .filter(issuer ->
@@ -86,7 +88,9 @@ public final class LoginCommand extends AskingCommand {
         } catch (CommandFailure failure) {
             // A node that enforces access control answers an unknown path with 401.
             boolean unknownPath = failure.status() == 401 || failure.status() == 404;
-            throw unknownPath ? failure.withMessage("this node's version of Parley has no single sign-on") : failure;
+            throw unknownPath
+                    ? failure.withMessage("this node's version of Parley does not support single sign-on")
+                    : failure;
         }
     }
 

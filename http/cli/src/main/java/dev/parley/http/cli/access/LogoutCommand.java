@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** Keeps the saved token until the cluster has revoked it, so that a logout that fails can be repeated. */
-@Command(name = "logout", description = "Revokes the token that parley login saved, and deletes it.")
+@Command(name = "logout", description = "Signs you out by revoking and deleting the token that parley login saved.")
 public final class LogoutCommand extends AskingCommand {
     @Override
     public void run() {

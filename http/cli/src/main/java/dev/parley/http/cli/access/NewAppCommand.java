@@ -19,18 +19,19 @@ import picocli.CommandLine.Parameters;
 /** {@code parley app new}: a role, a user and a token for an application. */
 @Command(
         name = "new",
-        description =
-                "Creates a user that may use the keys and the configuration below <name>/, and the locks, processes and"
-                        + " other resources that are named <name> or <name>-<anything>. With --profile, the user is named"
-                        + " <name>.<profile> and can only read the configuration and the secrets of those layers.")
+        description = "Creates a user and a role for an application. The user may access the keys and"
+                + " configuration with the prefix <name>/, and the locks, processes and other resources"
+                + " named <name> or <name>-*. With --profile, the user is named <name>.<profile>, and may"
+                + " only read the application's configuration and secrets for that profile.")
 final class NewAppCommand extends AccessCommands.Asking {
-    @Parameters(paramLabel = "<name>")
+    @Parameters(paramLabel = "<name>", description = "The name of the application.")
     String name = "";
 
     @Option(
             names = "--out",
             paramLabel = "<file>",
-            description = "Gets the token; a new file. Required without --issuer.")
+            description =
+                    "Write the user's token to this file, which must not exist yet. Required unless you use --issuer.")
     @Nullable
     Path out;
 
@@ -46,7 +47,8 @@ final class NewAppCommand extends AccessCommands.Asking {
         if (out != null) {
             AccessFile.requireNew(out);
         } else if (binding.isEmpty()) {
-            throw new CommandFailure(ExitCode.USAGE, "--out must be given, or --issuer and --claim");
+            throw new CommandFailure(
+                    ExitCode.USAGE, "specify --out to create a token, or --issuer and --claim to accept JWTs");
         }
         ApplicationRole role = wantedRole();
         List<ApplicationRole> existing = ApplicationRole.allIn(readIfAllowed("/v1/access/roles"));
@@ -55,7 +57,8 @@ final class NewAppCommand extends AccessCommands.Asking {
             role = role.without(other);
             if (other.reaches(role)) {
                 putRole(other.name(), other.without(role).permissionTexts());
-                terminal.err().println("the role " + other.name() + " no longer covers the names of " + name);
+                terminal.err()
+                        .println("the role " + other.name() + " no longer grants access to the resources of " + name);
             }
         }
         putRole(role.name(), role.permissionTexts());
@@ -101,7 +104,8 @@ final class NewAppCommand extends AccessCommands.Asking {
         if (!roles.isEmpty() && roles.valueStream().map(JsonNode::asText).noneMatch(role.name()::equals)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "the user " + role.user() + " exists and has other roles; choose another name, or remove the user");
+                    "the user " + role.user()
+                            + " already exists with other roles; choose another name, or delete the user");
         }
     }
 

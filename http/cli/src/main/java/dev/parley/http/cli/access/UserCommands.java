@@ -36,52 +36,55 @@ public final class UserCommands {
     public static CommandLine role() {
         return CommandGroup.of(
                 "role",
-                "Makes, lists and deletes roles, which are lists of permissions.",
+                "Manages roles, which are named sets of permissions.",
                 new PutRole(),
                 CommandGroup.named(
-                        "list",
-                        "Prints all roles with their permissions.",
-                        new Entries("roles", "name", "permissions")),
-                CommandGroup.named("remove", "Deletes a role that no user has.", new Remove("roles")));
+                        "list", "Lists the roles and their permissions.", new Entries("roles", "name", "permissions")),
+                CommandGroup.named(
+                        "remove", "Deletes a role. The role must not be assigned to any user.", new Remove("roles")));
     }
 
     public static CommandLine user() {
         return CommandGroup.of(
                 "user",
-                "Makes, lists and deletes users, who have roles.",
+                "Manages users and their roles.",
                 new PutUser(),
-                CommandGroup.named("list", "Prints all users with their roles.", new Entries("users", "name", "roles")),
+                CommandGroup.named("list", "Lists the users and their roles.", new Entries("users", "name", "roles")),
                 CommandGroup.named("remove", "Deletes a user and the user's tokens.", new Remove("users")));
     }
 
     public static CommandLine token() {
         return CommandGroup.of(
                 "token",
-                "Makes, lists and deletes tokens, by which users prove who they are.",
+                "Manages the tokens with which users authenticate.",
                 new NewToken(),
                 new Rotate(),
                 CommandGroup.named(
                         "list",
-                        "Prints the ids of tokens with their users, never the secrets.",
+                        "Lists the id and user of each token. The tokens themselves are never shown.",
                         new Entries("tokens", "name", "user")),
-                CommandGroup.named("remove", "Ends a token, named by its id.", new Remove("tokens")));
+                CommandGroup.named(
+                        "remove",
+                        "Revokes a token. Use parley token list to find the token's id.",
+                        new Remove("tokens")));
     }
 
     public static CommandLine app() {
-        return CommandGroup.of("app", "Gives an application what it needs.", new NewAppCommand());
+        return CommandGroup.of("app", "Creates credentials and permissions for an application.", new NewAppCommand());
     }
 
-    @Command(name = "put", aliases = "set", description = "Makes a role, or gives it other permissions.")
+    @Command(name = "put", aliases = "set", description = "Creates a role, or replaces its permissions.")
     static final class PutRole extends AccessCommands.Asking {
-        @Parameters(index = "0", paramLabel = "<role>")
+        @Parameters(index = "0", paramLabel = "<role>", description = "The name of the role.")
         String name = "";
 
         @Parameters(
                 index = "1..*",
                 paramLabel = "<permission>",
-                description =
-                        "Each in quotes: a verb (read, write or manage), a kind and names, as in 'write key orders/*'."
-                                + " For one environment of every application, add its profile: 'write config@staging *'.")
+                description = "The permissions to grant, each in quotes. A permission consists of a verb"
+                        + " (read, write or manage), a resource kind and a name pattern, such as 'write"
+                        + " key orders/*'. To cover one profile of every application, use 'write"
+                        + " config@staging *'.")
         List<String> permissions = List.of();
 
         @Override
@@ -92,18 +95,24 @@ public final class UserCommands {
         }
     }
 
-    @Command(name = "put", aliases = "set", description = "Makes a user, or gives it other roles.")
+    @Command(name = "put", aliases = "set", description = "Creates a user, or replaces the user's roles.")
     static final class PutUser extends AccessCommands.Asking {
-        @Parameters(index = "0", paramLabel = "<user>")
+        @Parameters(index = "0", paramLabel = "<user>", description = "The name of the user.")
         String name = "";
 
-        @Parameters(index = "1..*", paramLabel = "<role>", description = "root may do everything.")
+        @Parameters(
+                index = "1..*",
+                paramLabel = "<role>",
+                description = "The roles to assign. The built-in root role has all permissions.")
         List<String> roles = List.of();
 
         @Mixin
         ClaimOptions claims = new ClaimOptions();
 
-        @Option(names = "--no-issuer", description = "Removes the user's claims, so that no JWT acts as the user.")
+        @Option(
+                names = "--no-issuer",
+                description =
+                        "Delete the user's issuer and claims, so that JWTs can no longer authenticate as the user.")
         boolean noIssuer;
 
         @Override
@@ -151,7 +160,7 @@ public final class UserCommands {
             name = "remove",
             aliases = {"rm", "delete", "del"})
     static final class Remove extends AccessCommands.Asking {
-        @Parameters(paramLabel = "<name>")
+        @Parameters(paramLabel = "<name>", description = "The name or id, as printed by the list command.")
         String name = "";
 
         private final String what;
@@ -169,19 +178,29 @@ public final class UserCommands {
 
     // -- tokens -----------------------------------------------------------------------------------------------------
 
-    @Command(name = "new", description = "Makes a token and writes it into a file that curl takes with -H @file.")
+    @Command(
+            name = "new",
+            description =
+                    "Creates a token and writes it to a file. Use the file with PARLEY_ACCESS_FILE or with curl -H @file.")
     static final class NewToken extends AccessCommands.Asking {
-        @Parameters(paramLabel = "<user>", arity = "0..1", description = "Whose it is; you, when left out.")
+        @Parameters(
+                paramLabel = "<user>",
+                arity = "0..1",
+                description = "The user to create the token for. Default: your own user.")
         String user = "";
 
         @Option(
                 names = "--ttl",
                 converter = OneLine.class,
-                paramLabel = "<time>",
-                description = "Ends it after this time, such as 720h.")
+                paramLabel = "<duration>",
+                description = "Let the token expire after this time, such as 720h.")
         String ttl = "";
 
-        @Option(names = "--out", paramLabel = "<file>", required = true, description = "A new file.")
+        @Option(
+                names = "--out",
+                paramLabel = "<file>",
+                required = true,
+                description = "Write the token to this file, which must not exist yet.")
         Path out = Path.of("");
 
         @Override
@@ -189,26 +208,30 @@ public final class UserCommands {
             // An unset variable in a script must not yield the caller's own token, or one that never expires.
             ParseResult given = spec.commandLine().getParseResult();
             if (given.hasMatchedPositional(0) && user.isEmpty()) {
-                throw new CommandFailure(ExitCode.USAGE, "<user> is empty; leave it out to get a token of your own");
+                throw new CommandFailure(
+                        ExitCode.USAGE, "<user> must not be empty; omit it to create a token for your own user");
             }
             if (given.hasMatchedOption("--ttl") && ttl.isEmpty()) {
-                throw new CommandFailure(ExitCode.USAGE, "--ttl is empty; leave it out for a token that never expires");
+                throw new CommandFailure(
+                        ExitCode.USAGE, "--ttl must not be empty; omit it to create a token that never expires");
             }
             NodeAnswer answer = makeToken(user, ttl, out);
             tell("id", answer.json().path("id").asText(), "token in " + out);
         }
     }
 
-    @Command(name = "rotate", description = "Replaces the token in a file by a new one of the same user.")
+    @Command(
+            name = "rotate",
+            description = "Replaces the token in a file with a new token for the same user, and revokes the old token.")
     static final class Rotate extends AccessCommands.Asking {
-        @Parameters(paramLabel = "<file>")
+        @Parameters(paramLabel = "<file>", description = "The file that contains the token.")
         Path file = Path.of("");
 
         @Override
         public void run() {
             Map<String, String> former = AccessFile.headers(file);
             if (former.values().stream().anyMatch(header -> Jwt.hasShape(header.substring("Bearer ".length())))) {
-                throw new CommandFailure(ExitCode.USAGE, file + " holds a JWT, which only its issuer can replace");
+                throw new CommandFailure(ExitCode.USAGE, file + " contains a JWT, which only its issuer can replace");
             }
             NodeAnswer answer = ask("POST", "/v1/access/tokens", "{}".getBytes(StandardCharsets.UTF_8), with(former));
             Path next = file.resolveSibling(file.getFileName() + ".new");
@@ -227,27 +250,30 @@ public final class UserCommands {
 
     @Command(
             name = "admin",
-            description =
-                    "Makes a user who may do everything. Runs on a node's machine, whose secret proves that it may.")
+            description = "Creates an administrator, a user with all permissions. The command authenticates"
+                    + " with the cluster secret, so run it on a node's machine.")
     public static final class Admin extends AccessCommands.Asking {
-        @Parameters(paramLabel = "<user>")
+        @Parameters(paramLabel = "<user>", description = "The user name of the administrator.")
         String name = "";
 
         @Option(
                 names = "--config",
                 paramLabel = "<file>",
-                description =
-                        "The node.yaml of a node on this machine, which is asked unless --endpoint or PARLEY_ENDPOINT"
-                                + " names another.")
+                description = "Find the cluster secret and the node's address in this node.yaml. --endpoint"
+                        + " and PARLEY_ENDPOINT override the address.")
         Path config = Path.of("");
 
         @Option(
                 names = "--secret-file",
                 paramLabel = "<file>",
-                description = "A file with the cluster's secret, when it is not the one of --config.")
+                description = "Read the cluster secret from this file. Default: the secret of the node in --config.")
         Path secretFile = Path.of("");
 
-        @Option(names = "--out", paramLabel = "<file>", required = true, description = "Gets the token; a new file.")
+        @Option(
+                names = "--out",
+                paramLabel = "<file>",
+                required = true,
+                description = "Write the administrator's token to this file, which must not exist yet.")
         Path out = Path.of("");
 
         private String secret = "";
@@ -264,7 +290,8 @@ public final class UserCommands {
             boolean inFile = !secretFile.toString().isEmpty();
             if (config.toString().isEmpty()) {
                 if (!inFile) {
-                    throw new CommandFailure(ExitCode.USAGE, "--config or --secret-file must be given");
+                    throw new CommandFailure(
+                            ExitCode.USAGE, "the cluster secret is required; specify --config or --secret-file");
                 }
                 return AccessFile.firstLine(secretFile);
             }
@@ -287,7 +314,7 @@ public final class UserCommands {
             secret = findSecret();
             putUser(name, List.of("root"));
             makeToken(name, "", out);
-            tell("user", name, name + " may do everything, token in " + out);
+            tell("user", name, name + " is an administrator, token in " + out);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class AuditCommands {
     private AuditCommands() {}
 
     public static CommandLine line() {
-        return CommandGroup.of("audit", "Reads and checks the audit logs of nodes.", new Show(), new Verify());
+        return CommandGroup.of("audit", "Shows and verifies the nodes' audit logs.", new Show(), new Verify());
     }
 
     /** @throws CommandFailure when there is none */
@@ -48,7 +48,9 @@ public final class AuditCommands {
             List<Path> files = Files.isDirectory(directory) ? AuditCheck.files(directory) : List.of();
             if (files.isEmpty()) {
                 throw new CommandFailure(
-                        ExitCode.FAILED, "there is no audit.log in " + directory + "; nodes keep it in <data>/audit");
+                        ExitCode.FAILED,
+                        "there is no audit.log in " + directory
+                                + "; a node writes its audit log to <data directory>/audit");
             }
             return files;
         } catch (IOException unreadable) {
@@ -56,15 +58,18 @@ public final class AuditCommands {
         }
     }
 
-    @Command(name = "show", description = "Prints who did what, a line for each request, by the audit logs of nodes.")
+    @Command(name = "show", description = "Prints the requests that are recorded in audit logs, one per line.")
     static final class Show extends PrintingCommand {
-        @Option(names = "--user", paramLabel = "<name>", description = "Only what this user did, or tried.")
+        @Option(
+                names = "--user",
+                paramLabel = "<name>",
+                description = "Show only this user's requests, including refused ones.")
         String user = "";
 
         @Parameters(
                 arity = "1..*",
                 paramLabel = "<directory>",
-                description = "<data>/audit of a node, or a copy of it.")
+                description = "The audit directory of each node (<data directory>/audit), or a copy of it.")
         List<Path> directories = List.of();
 
         @Override
@@ -112,16 +117,19 @@ public final class AuditCommands {
 
     @Command(
             name = "verify",
-            description = "Checks that nobody changed, removed or added a line in the audit log of a node, by what the"
-                    + " cluster's ledger " + Ledgers.AUDIT_ROOTS + " knows of it. Exit 1 when somebody did.")
+            description =
+                    "Checks a node's audit log for tampering. The log is compared with the hashes in the cluster's "
+                            + Ledgers.AUDIT_ROOTS + " ledger. Exits with 1 if a line was changed, deleted or added.")
     static final class Verify extends AskingCommand {
         @Option(
                 names = "--ledger",
                 paramLabel = "<file>",
-                description = "A snapshot of that ledger; then no node is asked.")
+                description = "Read the hashes from this snapshot of the ledger instead of from the cluster.")
         Optional<Path> ledger = Optional.empty();
 
-        @Parameters(paramLabel = "<directory>", description = "<data>/audit of the node, or a copy of it.")
+        @Parameters(
+                paramLabel = "<directory>",
+                description = "The node's audit directory (<data directory>/audit), or a copy of it.")
         Path directory = Path.of("");
 
         @Override
@@ -130,7 +138,7 @@ public final class AuditCommands {
             try {
                 String node = AuditCheck.node(files.getLast())
                         .orElseThrow(() -> new CommandFailure(
-                                ExitCode.FAILED, "no line in " + files.getLast() + " is one that a node wrote"));
+                                ExitCode.FAILED, files.getLast() + " contains no valid audit record"));
                 tell(node, AuditCheck.run(files, ledger.isPresent() ? saved(ledger.get(), node) : asked(node)));
             } catch (IOException unreadable) {
                 throw FileFailure.of(unreadable);
@@ -165,7 +173,8 @@ public final class AuditCommands {
                 }
                 return told;
             } catch (Malformed damaged) {
-                throw new CommandFailure(ExitCode.FAILED, file + " cannot be used: " + damaged.getMessage());
+                throw new CommandFailure(
+                        ExitCode.FAILED, file + " is not a valid ledger snapshot: " + damaged.getMessage());
             }
         }
 
@@ -184,8 +193,8 @@ public final class AuditCommands {
             if (!isSound) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "the audit log of " + node + " is not as it was written"
-                                + (result.until().isEmpty() ? "" : ", but for what is up to " + result.until()));
+                        "the audit log of " + node + " has been altered"
+                                + (result.until().isEmpty() ? "" : "; it is intact up to " + result.until()));
             }
         }
     }

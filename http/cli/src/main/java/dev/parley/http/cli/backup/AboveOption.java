@@ -13,9 +13,8 @@ public final class AboveOption {
     @Option(
             names = "--above",
             paramLabel = "<revision>",
-            description =
-                    "The highest revision or fencing token that a client may have seen. The cluster continues above it, even if"
-                            + " this machine's clock is wrong.")
+            description = "The highest revision or fencing token that a client may have seen. New revisions"
+                    + " start above this number, even if this machine's clock is wrong.")
     long above;
 
     public RevisionFloor floor(NodeEnvironment environment) {
@@ -28,10 +27,9 @@ public final class AboveOption {
 
     public static Optional<String> warning(RevisionFloor.Jump jump) {
         return jump.mayRepeat()
-                ? Optional.of(
-                        "this machine's clock is behind the data, so revisions and fencing tokens may repeat those of an earlier"
-                                + " restore or recovery; if a client may have seen revision " + jump.to()
-                                + " or a higher one, repeat the command with a correct clock or with --above")
+                ? Optional.of("this machine's clock is behind the data, so revisions and fencing tokens from"
+                        + " an earlier restore or recovery may be reused; if a client may have seen" + " revision "
+                        + jump.to() + " or higher, run the command again with a correct clock or with --above")
                 : Optional.empty();
     }
 }

@@ -33,31 +33,37 @@ import picocli.CommandLine.Option;
 /** {@code parley backup}: the state of a running node as one file, which is there only when it is whole and verified. */
 @Command(
         name = "backup",
-        description =
-                "Copies the state of a running node into one file, and verifies it. With --follow, keeps a continuous backup.")
+        description = "Backs up a running cluster to a file, and verifies the backup. With --follow, the"
+                + " command maintains a continuous backup in a directory.")
 public final class BackupCommand extends AskingCommand {
-    @Option(names = "--out", paramLabel = "<file>", description = "Where to; must not exist.")
+    @Option(
+            names = "--out",
+            paramLabel = "<file>",
+            description = "Write the backup to this file, which must not exist yet.")
     Path file = Path.of("");
 
     @Option(
             names = "--follow",
             paramLabel = "<directory>",
-            description = "Instead of --out: keeps full backups and every later change there, until it is stopped.")
+            description = "Write periodic full backups and every later change to this directory, until you stop the"
+                    + " command. Cannot be combined with --out.")
     Path directory = Path.of("");
 
     @Option(
             names = "--keep",
             paramLabel = "<duration>",
-            description = "With --follow: how far back a restore can go; 168h by default.")
+            description = "With --follow, keep enough data to restore to any time within this period. Default: 168h.")
     String keep = "168h";
 
     @Option(
             names = "--full-every",
             paramLabel = "<duration>",
-            description = "With --follow: the time between full backups; 24h by default.")
+            description = "With --follow, take a full backup at this interval. Default: 24h.")
     String fullEvery = "24h";
 
-    @Option(names = "--stale", description = "What this one node has, without asking the others.")
+    @Option(
+            names = "--stale",
+            description = "Back up the node's local replica, which works without a quorum but may miss recent writes.")
     boolean stale;
 
     @Mixin
@@ -66,12 +72,12 @@ public final class BackupCommand extends AskingCommand {
     @Override
     public void run() {
         if (hasOption("--out") == hasOption("--follow")) {
-            throw new CommandFailure(ExitCode.USAGE, "give either --out <file> or --follow <directory>");
+            throw new CommandFailure(ExitCode.USAGE, "specify either --out <file> or --follow <directory>");
         }
         if (hasOption("--follow")) {
             follow();
         } else if (hasOption("--keep") || hasOption("--full-every")) {
-            throw new CommandFailure(ExitCode.USAGE, "--keep and --full-every need --follow");
+            throw new CommandFailure(ExitCode.USAGE, "--keep and --full-every require --follow");
         } else {
             backUp(file);
         }
@@ -103,12 +109,13 @@ public final class BackupCommand extends AskingCommand {
         return Durations.parse(text)
                 .filter(duration -> duration.toSeconds() >= 1)
                 .orElseThrow(() -> new CommandFailure(
-                        ExitCode.USAGE, flag + " must be a duration of 1s or more, such as 90m or 48h, was " + text));
+                        ExitCode.USAGE,
+                        flag + " must be a duration of 1s or more, such as 90m or 48h, but was " + text));
     }
 
     private void backUp(Path out) {
         if (Files.exists(out)) {
-            throw new CommandFailure(ExitCode.FAILED, out + " is there already; nothing was written");
+            throw new CommandFailure(ExitCode.FAILED, out + " already exists; nothing was written");
         }
         FileFailure.requireDirectoryFor(out);
         Optional<ArchiveKey> key = key();

@@ -42,7 +42,7 @@ public final class BackupDownload {
                 case Archive.Verdict.Damaged(String where, String what) ->
                     throw new CommandFailure(
                             ExitCode.FAILED,
-                            "what came is no whole backup: " + where + " " + what + "; nothing was kept");
+                            "the downloaded backup is incomplete or damaged, and was discarded: " + where + " " + what);
             };
         } catch (StoreFailure unreadable) {
             throw new CommandFailure(ExitCode.FAILED, String.valueOf(unreadable.getMessage()));

@@ -30,26 +30,32 @@ import picocli.CommandLine.Parameters;
 /** {@code parley extract}: prints a part of a backup, so that the part can be loaded into a running cluster. */
 @Command(
         name = "extract",
-        description =
-                "Prints the keys or the configuration below a prefix from a backup or a stopped node's data directory. The output"
-                        + " is for parley kv load or parley config apply, and is complete only if the exit code is 0. No node is started.")
+        description = "Extracts keys or configuration from a backup or a stopped node's data directory. No"
+                + " running node is needed. The output can be passed to parley kv load or parley config"
+                + " apply, and is complete only if the exit code is 0.")
 public final class ExtractCommand extends PrintingCommand {
 
-    @Parameters(paramLabel = "<archive|directory>")
+    @Parameters(
+            paramLabel = "<file|directory>",
+            description = "A backup file, the directory of a continuous backup, or a stopped node's data directory.")
     Path source = Path.of("");
 
-    @Option(names = "--prefix", paramLabel = "<prefix>", description = "Default: everything.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "<prefix>",
+            description = "Extract only the keys or configuration paths with this prefix. Default: everything.")
     String prefix = "";
 
     @Option(
             names = "--config",
-            description = "Prints the configuration instead of the keys, as JSON for config apply --to <prefix>.")
+            description =
+                    "Extract the configuration instead of the keys, as JSON for parley config apply --to <prefix>.")
     boolean isConfig;
 
     @Option(
             names = "--changed-after",
             paramLabel = "<revision>",
-            description = "Prints only what was written or deleted after this revision.")
+            description = "Extract only the entries that were written or deleted after this revision.")
     long changedAfter;
 
     @Mixin
@@ -62,10 +68,10 @@ public final class ExtractCommand extends PrintingCommand {
     public void run() {
         RecoveryPoint point = moment.point();
         if (changedAfter < 0) {
-            throw new CommandFailure(ExitCode.USAGE, "--changed-after must be a revision, was " + changedAfter);
+            throw new CommandFailure(ExitCode.USAGE, "--changed-after must be a revision, but was " + changedAfter);
         }
         if (!Files.exists(source)) {
-            throw new CommandFailure(ExitCode.FAILED, "there is no " + source);
+            throw new CommandFailure(ExitCode.FAILED, source + " does not exist");
         }
         Path temporary = Path.of(terminal.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
         try (var tables = new ScratchTables(temporary, NodeEnvironment.real().nanos())) {
@@ -90,7 +96,8 @@ public final class ExtractCommand extends PrintingCommand {
             tables.load(replay);
         } else if (point instanceof RecoveryPoint.ByTime) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "--to-time needs the directory of a continuous backup; use --to-revision");
+                    ExitCode.USAGE,
+                    "--to-time requires the directory of a continuous backup; use --to-revision instead");
         } else if (Files.isDirectory(source)) {
             tables.loadDirectory(source);
         } else {
@@ -122,11 +129,14 @@ public final class ExtractCommand extends PrintingCommand {
         if (revision < oldest || revision > newest) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    source + " holds revisions " + oldest + " to " + newest + ", and not revision " + revision);
+                    source + " does not contain revision " + revision + "; it holds revisions " + oldest + " to "
+                            + newest);
         }
         if (RevisionGap.at(state, revision).isPresent()) {
             throw new CommandFailure(
-                    ExitCode.FAILED, "a restore or a recovery has skipped revision " + revision + " in " + source);
+                    ExitCode.FAILED,
+                    "revision " + revision + " does not exist in " + source
+                            + ", because a restore or recovery skipped it");
         }
         return revision;
     }

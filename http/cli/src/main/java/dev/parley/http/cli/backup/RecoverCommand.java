@@ -17,14 +17,22 @@ import picocli.CommandLine.Option;
 /** {@code parley recover --new-log}: what an operator decides when the cluster has lost its majority or its log. */
 @Command(
         name = "recover",
-        description =
-                "Makes a stopped node a cluster of one, with every write that its disk holds. Use it when a majority"
-                        + " of the voters or ZooKeeper's data is lost for good, or to move to another ZooKeeper.")
+        description = "Rebuilds a cluster from the data directory of one stopped node. The node becomes a"
+                + " single-node cluster with all writes that are on its disk. Use this command if a"
+                + " majority of the voters or ZooKeeper's data is permanently lost, or to move to another"
+                + " ZooKeeper ensemble.")
 public final class RecoverCommand extends PrintingCommand {
-    @Option(names = "--new-log", required = true, description = "Confirms that the old log is given up.")
+    @Option(
+            names = "--new-log",
+            required = true,
+            description = "Confirm that you want to abandon the old replicated log and start a new one.")
     boolean newLog;
 
-    @Option(names = "--data", paramLabel = "<directory>", required = true, description = "Of the most advanced node.")
+    @Option(
+            names = "--data",
+            paramLabel = "<directory>",
+            required = true,
+            description = "The data directory of the most up-to-date node.")
     Path data = Path.of("");
 
     @Mixin
@@ -47,15 +55,12 @@ public final class RecoverCommand extends PrintingCommand {
             AboveOption.warning(recovered.jump()).ifPresent(warning -> warn(result, warning));
             print(
                     result,
-                    "log " + recovered.former() + " is given up for " + recovered.log() + ", which begins behind entry "
-                            + recovered.appliedIndex() + " at revision " + recovered.revision()
-                            + System.lineSeparator()
+                    "log " + recovered.former() + " is replaced by " + recovered.log() + ", which starts after entry "
+                            + recovered.appliedIndex() + " at revision " + recovered.revision() + System.lineSeparator()
                             + sources(recovered.replayedEntries()) + "; the last revision is " + recovered.revision()
                             + ", and the cluster continues at revision "
-                            + recovered.jump().to()
-                            + System.lineSeparator()
-                            + unconfirmed(recovered)
-                            + "start this node first; it serves alone, and the others join with empty directories");
+                            + recovered.jump().to() + System.lineSeparator() + unconfirmed(recovered)
+                            + "start this node first, and then join the other nodes with empty data directories");
         } catch (StartFailure failure) {
             throw new CommandFailure(ExitCode.FAILED, failure.getMessage());
         }
@@ -65,7 +70,7 @@ public final class RecoverCommand extends PrintingCommand {
         return recovered.confirmedRevision() == recovered.revision()
                 ? ""
                 : "the revisions after " + recovered.confirmedRevision()
-                        + " are unconfirmed: the lost nodes may have given them to other writes"
+                        + " are unconfirmed: the lost nodes may have assigned them to other writes"
                         + System.lineSeparator();
     }
 

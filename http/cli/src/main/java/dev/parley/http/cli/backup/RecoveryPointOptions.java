@@ -14,20 +14,20 @@ public final class RecoveryPointOptions {
     @Option(
             names = "--to-time",
             paramLabel = "<time>",
-            description = "From a continuous backup: the state at this time, such as 2026-03-01T14:29:59Z.")
+            description = "Use the data as of this time, such as 2026-03-01T14:29:59Z. Requires a continuous backup.")
     @Nullable
     String toTime;
 
     @Option(
             names = "--to-revision",
             paramLabel = "<revision>",
-            description = "The state at this revision. A restore needs a continuous backup for this.")
+            description = "Use the data as of this revision. With parley restore, this requires a continuous backup.")
     @Nullable
     Long toRevision;
 
     public RecoveryPoint point() {
         if (toTime != null && toRevision != null) {
-            throw new CommandFailure(ExitCode.USAGE, "give either --to-time or --to-revision");
+            throw new CommandFailure(ExitCode.USAGE, "--to-time and --to-revision cannot be combined");
         }
         if (toRevision != null) {
             return new RecoveryPoint.ByRevision(toRevision);
@@ -44,7 +44,7 @@ public final class RecoveryPointOptions {
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "--to-time must be a date and a time with a zone, such as 2026-03-01T14:29:59Z or"
-                            + " 2026-03-01T15:29:59+01:00, was " + toTime);
+                            + " 2026-03-01T15:29:59+01:00, but was " + toTime);
         }
     }
 }

@@ -31,32 +31,37 @@ import picocli.CommandLine.Parameters;
 /** {@code parley restore}: a backup becomes the data of the first node of a new cluster. */
 @Command(
         name = "restore",
-        description =
-                "Makes a backup the data directory of the first node of a new cluster. Verifies it before anything"
-                        + " is written.")
+        description = "Restores a backup into the data directory of a new cluster's first node. The backup is"
+                + " verified before anything is written.")
 public final class RestoreCommand extends PrintingCommand {
     /** The archive is verified, and then copied. */
     private static final int TIMES_READ = 2;
 
     private static final int NAMES_SHOWN_MAX = 10;
 
-    @Parameters(paramLabel = "<archive|directory>")
+    @Parameters(
+            paramLabel = "<file|directory>",
+            description = "A backup file, or the directory of a continuous backup.")
     Path archive = Path.of("");
 
-    @Option(names = "--data", paramLabel = "<directory>", required = true, description = "Empty, or not there.")
+    @Option(
+            names = "--data",
+            paramLabel = "<directory>",
+            required = true,
+            description = "Restore into this data directory, which must be empty or not exist yet.")
     Path data = Path.of("");
 
     @Option(
             names = "--cluster.id",
             paramLabel = "<name>",
-            description = "The id of the new cluster. Default: the old id with a random suffix. Existing tokens remain"
-                    + " valid only if you give the old id.")
+            description = "The id of the new cluster. Existing tokens remain valid only if you keep the old id."
+                    + " Default: the old id with a random suffix.")
     String cluster = "";
 
     @Option(
             names = "--copy",
-            description =
-                    "Makes a copy that can run beside the original cluster: its hooks are removed, and its processes are stopped.")
+            description = "Delete the hooks and stop the processes in the restored cluster, so that it can"
+                    + " run alongside the original.")
     boolean isCopy;
 
     @Mixin
@@ -88,7 +93,7 @@ public final class RestoreCommand extends PrintingCommand {
         }
         if (!(point instanceof RecoveryPoint.Latest)) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "--to-time and --to-revision need the directory of a continuous backup");
+                    ExitCode.USAGE, "--to-time and --to-revision require the directory of a continuous backup");
         }
         try (var progress = new ProgressLine(terminal)) {
             progress.reading("restoring", TIMES_READ * archive.toFile().length());
@@ -122,7 +127,8 @@ public final class RestoreCommand extends PrintingCommand {
         lines.add("restored revision " + summary.jump().from() + " of cluster "
                 + restored.contents().cluster() + " into " + data);
         lines.add("cluster " + restored.cluster() + " begins at revision "
-                + summary.jump().to() + "; start this node first, then join empty ones");
+                + summary.jump().to()
+                + "; start this node first, and then join the other nodes with empty data directories");
         if (!summary.hooks().isEmpty()) {
             lines.add((isCopy ? "removed these hooks: " : "the cluster will call these hooks (--copy removes them): ")
                     + names(summary.hooks()));
@@ -146,12 +152,15 @@ public final class RestoreCommand extends PrintingCommand {
     public void run() {
         Optional<String> name = cluster.isEmpty() ? Optional.empty() : Optional.of(cluster);
         if (name.isPresent() && !cluster.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,127}")) {
-            throw new CommandFailure(ExitCode.USAGE, "--cluster.id must be a name, was " + cluster);
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--cluster.id must be 1 to 128 letters, digits, '.', '_' or '-', starting with a letter or"
+                            + " digit, but was " + cluster);
         }
         RecoveryPoint point = moment.point();
         var target = new OfflineMaintenance.Target(data, name, above.floor(NodeEnvironment.real()), isCopy);
         if (!Files.exists(archive)) {
-            throw new CommandFailure(ExitCode.FAILED, "there is no " + archive);
+            throw new CommandFailure(ExitCode.FAILED, archive + " does not exist");
         }
         try {
             report(restored(point, target));

@@ -55,7 +55,7 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
             out.accept(json.toBytes());
         }
         if (leased.get() > 0) {
-            warnings.accept(leased + " of the keys had a lease, and will not expire after a load");
+            warnings.accept(leased + " of the keys had a lease, but will not expire once they are loaded");
         }
         return lines.get();
     }
@@ -83,7 +83,9 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
             }
         });
         forEachDeleted(
-                Keyspace.CONFIG, warnings, path -> warnings.accept(path + " was deleted, which a file cannot express"));
+                Keyspace.CONFIG,
+                warnings,
+                path -> warnings.accept(path + " was deleted, but the output file cannot represent deletions"));
         return root;
     }
 

@@ -23,11 +23,12 @@ import picocli.CommandLine.Parameters;
 /** {@code parley verify}: whether every byte on disk is the one that was written. */
 @Command(
         name = "verify",
-        description =
-                "Verifies a backup, a continuous backup, or the data directory of a node that does not run. Reads every byte and"
-                        + " compares every hash. Exit 1 when one does not fit.")
+        description = "Checks a backup or a stopped node's data directory for corruption. The command reads"
+                + " all data and checks every hash. Exits with 1 if the data is damaged.")
 public final class VerifyCommand extends PrintingCommand {
-    @Parameters(paramLabel = "<directory|archive>")
+    @Parameters(
+            paramLabel = "<file|directory>",
+            description = "A backup file, the directory of a continuous backup, or a stopped node's data directory.")
     Path path = Path.of("");
 
     @Mixin
@@ -51,7 +52,7 @@ public final class VerifyCommand extends PrintingCommand {
     @Override
     public void run() {
         if (!Files.exists(path)) {
-            throw new CommandFailure(ExitCode.FAILED, "there is no " + path);
+            throw new CommandFailure(ExitCode.FAILED, path + " does not exist");
         }
         try {
             var verified = verified();

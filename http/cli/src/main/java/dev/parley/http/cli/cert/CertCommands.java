@@ -17,40 +17,42 @@ public final class CertCommands {
     private CertCommands() {}
 
     public static CommandLine line() {
-        return CommandGroup.of("cert", "Makes the certificates of a cluster.", new Create());
+        return CommandGroup.of("cert", "Creates the TLS certificates for a cluster.", new Create());
     }
 
     @Command(
             name = "create",
-            description =
-                    "Writes a folder for each node, with node.yaml, the cluster's secret and certificates for a year."
-                            + " In a folder that an earlier call wrote, it renews the certificates and keeps everything else."
-                            + " A node that is new to the folder is configured for the cluster of the nodes in it.")
+            description = "Creates a directory for each node, with its node.yaml, the cluster secret, and TLS"
+                    + " certificates that are valid for a year. Run the command again with the same --out"
+                    + " to renew the certificates or to add nodes to the cluster. Existing settings and"
+                    + " secrets are kept.")
     static final class Create extends BaseCommand implements Runnable {
         @Option(
                 names = "--out",
                 required = true,
-                paramLabel = "<folder>",
-                description = "Where to write. Keep it: it holds the keys that sign further certificates.")
+                paramLabel = "<directory>",
+                description = "Write the files to this directory. Keep it safe, because it contains the CA keys that"
+                        + " you need to renew certificates and add nodes.")
         Path out = Path.of("");
 
-        @Option(names = "--cluster", paramLabel = "<name>", description = "The cluster's name; else parley.")
+        @Option(names = "--cluster", paramLabel = "<name>", description = "The id of the cluster. Default: parley.")
         String cluster = "parley";
 
         @Parameters(
                 arity = "1..*",
                 paramLabel = "<node>=<host>",
-                description = "A node's name, and the address at which the others reach it, perhaps with :port.")
+                description = "Each node's id, and the host or host:port at which the other nodes reach it.")
         List<String> nodes = new ArrayList<>();
 
         @Override
         public void run() {
             if (!cluster.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,127}")) {
-                throw usageError("--cluster must be 1 to 128 letters, digits, '.', '_' or '-', was " + cluster);
+                throw usageError("--cluster must be 1 to 128 letters, digits, '.', '_' or '-', but was " + cluster);
             }
             List<NodePlace> places = nodes.stream().map(this::place).toList();
             if (places.stream().map(NodePlace::name).distinct().count() != places.size()) {
-                throw usageError("nodes must have different names, was " + String.join(" ", nodes));
+                throw usageError(
+                        "each node needs a unique id, but the list contains a duplicate: " + String.join(" ", nodes));
             }
             var folder = new ClusterFolder(out, new CertificateMaker(cluster, Instant.now()));
             folder.write(plan(folder, places), places);
@@ -70,16 +72,17 @@ public final class CertCommands {
                 }
                 spec.commandLine()
                         .getErr()
-                        .println(
-                                "warning: " + out + " has no node.yaml of the cluster " + cluster
-                                        + ", so the new configuration describes a new cluster of the nodes that you have listed");
+                        .println("warning: " + out + " contains no node.yaml for the cluster " + cluster
+                                + ", so the new configuration describes a new cluster of the nodes that"
+                                + " you have listed");
             }
             return ClusterPlan.of(cluster, places);
         }
 
         private NodePlace place(String text) {
             return NodePlace.parse(text)
-                    .orElseThrow(() -> usageError("a node must be given as n1=10.0.0.1 or n1=host:7070, was " + text));
+                    .orElseThrow(
+                            () -> usageError("a node must have the form n1=10.0.0.1 or n1=host:7070, but was " + text));
         }
     }
 }

@@ -130,7 +130,7 @@ final class CertificateMaker {
             X509Certificate made = new JcaX509CertificateConverter().getCertificate(certificate.build(signer));
             return new Credentials(key.getPrivate(), List.of(made));
         } catch (GeneralSecurityException | OperatorCreationException | CertIOException impossible) {
-            throw new IllegalStateException("Java made no certificate for " + name, impossible);
+            throw new IllegalStateException("cannot create a certificate for " + name, impossible);
         }
     }
 }

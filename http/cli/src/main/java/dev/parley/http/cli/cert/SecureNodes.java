@@ -92,7 +92,7 @@ public final class SecureNodes {
             }
             send(client, proof, "PUT", url + "/v1/access", "{\"mode\":\"enforce\"}");
         } catch (IOException | UncheckedIOException | GeneralSecurityException failure) {
-            throw new CertFailure("rights could not be enforced: " + failure);
+            throw new CertFailure("cannot enforce access control: " + failure);
         }
     }
 
@@ -116,7 +116,7 @@ public final class SecureNodes {
                 }
                 boolean mayPass = answer.statusCode() == 503 || answer.statusCode() == 504;
                 if (!mayPass || System.nanoTime() - deadline >= 0) {
-                    throw new CertFailure("rights could not be enforced: " + answer.body());
+                    throw new CertFailure("cannot enforce access control: " + answer.body());
                 }
                 Thread.sleep(PAUSE);
             }

@@ -32,17 +32,21 @@ final class RolloutCommands {
     static CommandLine rollout() {
         return CommandGroup.of(
                 "rollout",
-                "Gives a change to some clients first, and takes it back when they reject it.",
+                "Rolls out a change in stages, and reverts it if instances reject it.",
                 new Start(),
                 new Rollouts(),
                 new Show(),
                 new Watch(),
-                CommandGroup.named("pause", "Keeps a roll-out at its stage until it is continued.", new Steer("pause")),
-                CommandGroup.named("continue", "Lets a roll-out that pauses go on.", new Advance("continue")),
+                CommandGroup.named("pause", "Pauses a roll-out at its current stage.", new Steer("pause")),
+                CommandGroup.named("continue", "Resumes a paused roll-out.", new Advance("continue")),
                 CommandGroup.named(
-                        "finish", "Ends a roll-out at once: every client gets the new value.", new Advance("finish")),
+                        "finish",
+                        "Skips the remaining stages of a roll-out, and gives the change to all instances now.",
+                        new Advance("finish")),
                 CommandGroup.named(
-                        "abort", "Ends a roll-out: every client gets its former value again.", new Steer("abort")));
+                        "abort",
+                        "Aborts a roll-out, and reverts all instances to the previous values.",
+                        new Steer("abort")));
     }
 
     /** What a person reads of it at a glance. */
@@ -64,7 +68,11 @@ final class RolloutCommands {
         return clients.path(status).asLong() == 0 ? "" : ", " + status + " " + clients.path(status);
     }
 
-    @Command(name = "start", description = "Begins to roll out a JSON value of a path and prints the id.")
+    @Command(
+            name = "start",
+            description =
+                    "Starts a roll-out of a new value for one path, and prints the roll-out's id. Requires at least one"
+                            + " --stage.")
     static final class Start extends AskingCommand {
         @Mixin
         ChangeOptions change = new ChangeOptions("0");
@@ -76,19 +84,23 @@ final class RolloutCommands {
                 names = "--comment",
                 converter = FreeText.class,
                 paramLabel = "<text>",
-                description = "Kept in the history.")
+                description = "The reason for the change, which is recorded in the history.")
         String comment = "";
 
-        @Parameters(index = "0", paramLabel = "<path>")
+        @Parameters(index = "0", paramLabel = "<path>", description = "The configuration path to change.")
         String path = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "Without it: standard input.")
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "<json>",
+                description = "The new value, as JSON. Default: read the value from standard input.")
         String json = "";
 
         @Override
         public void run() {
             if (!change.isStaged()) {
-                throw usageError("Missing required option: '--stage=<who:time>'");
+                throw usageError("a roll-out requires at least one stage, such as --stage 5%:10m");
             }
             ObjectNode body = change.body(Endpoint.JSON.createObjectNode(), comment);
             body.putArray("changes").add(ChangeOptions.entry(path, content(1, json)));
@@ -97,7 +109,7 @@ final class RolloutCommands {
         }
     }
 
-    @Command(name = "list", aliases = "ls", description = "Prints the roll-outs, newest first, a line each.")
+    @Command(name = "list", aliases = "ls", description = "Lists the roll-outs, newest first.")
     static final class Rollouts extends AskingCommand {
         @Override
         public void run() {
@@ -117,9 +129,11 @@ final class RolloutCommands {
         }
     }
 
-    @Command(name = "show", description = "Prints a roll-out, and what each client says that read the new value.")
+    @Command(
+            name = "show",
+            description = "Shows a roll-out, and the status of each instance that has read the new value.")
     static final class Show extends AskingCommand {
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the roll-out.")
         String id = "";
 
         @Override
@@ -147,9 +161,11 @@ final class RolloutCommands {
         }
     }
 
-    @Command(name = "watch", description = "Prints how a roll-out goes on until it ends; fails when it was taken back.")
+    @Command(
+            name = "watch",
+            description = "Prints the progress of a roll-out until it ends. Exits with 1 if the change was reverted.")
     static final class Watch extends AskingCommand {
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the roll-out.")
         String id = "";
 
         @Override
@@ -169,7 +185,9 @@ final class RolloutCommands {
                     case "finished" -> {
                         return;
                     }
-                    default -> throw new CommandFailure(ExitCode.FAILED, "the change was taken back");
+                    default ->
+                        throw new CommandFailure(
+                                ExitCode.FAILED, "the roll-out did not finish, and its change was reverted");
                 }
             }
         }
@@ -183,10 +201,10 @@ final class RolloutCommands {
                 names = "--comment",
                 converter = FreeText.class,
                 paramLabel = "<text>",
-                description = "Why; kept in the history.")
+                description = "The reason for this action, which is recorded with the roll-out.")
         String comment = "";
 
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the roll-out.")
         String id = "";
 
         Steer(String wish) {

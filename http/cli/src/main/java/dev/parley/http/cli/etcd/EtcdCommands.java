@@ -39,11 +39,11 @@ public final class EtcdCommands {
     private EtcdCommands() {}
 
     public static CommandLine importing() {
-        return CommandGroup.of("import", "Copies keys from another store.", new ImportEtcd());
+        return CommandGroup.of("import", "Imports keys from etcd.", new ImportEtcd());
     }
 
     public static CommandLine exporting() {
-        return CommandGroup.of("export", "Writes keys for another store.", new ExportEtcd());
+        return CommandGroup.of("export", "Exports keys as an etcd snapshot.", new ExportEtcd());
     }
 
     /** The access file is read for each request, so a token can be replaced during a long import. */
@@ -55,31 +55,40 @@ public final class EtcdCommands {
     private static CommandFailure failure(MovingFailure failure) {
         String why = String.valueOf(failure.getMessage());
         return failure.mayPass()
-                ? new CommandFailure(ExitCode.UNAVAILABLE, why + "; run the command again when it does")
+                ? new CommandFailure(ExitCode.UNAVAILABLE, why + "; run the command again when the server is available")
                 : new CommandFailure(ExitCode.FAILED, why);
     }
 
     @Command(
             name = "etcd",
-            description = "Makes the keys and leases of Parley those of an etcd, and compares both. Exit 1 when they"
-                    + " differ. When it is broken off, run it again.")
+            description = "Copies keys and leases from etcd to Parley, and verifies the copy. Exits with 1 if the two"
+                    + " stores differ. An interrupted import can be run again.")
     static final class ImportEtcd extends AskingCommand {
-        @Option(names = "--from", paramLabel = "<url>", description = "The etcd, or several members with commas.")
+        @Option(
+                names = "--from",
+                paramLabel = "<url>",
+                description = "The URL of an etcd member, or a comma-separated list of URLs.")
         String from = "";
 
         @Option(
                 names = "--file",
                 paramLabel = "<file>",
-                description = "In place of it, what etcdctl snapshot save wrote.")
+                description =
+                        "Import a file that was written by etcdctl snapshot save. Cannot be combined with --from.")
         Path file = Path.of("");
 
-        @Option(names = "--prefix", paramLabel = "<prefix>", description = "Only keys that begin so.")
+        @Option(names = "--prefix", paramLabel = "<prefix>", description = "Import only the keys with this prefix.")
         String prefix = "";
 
-        @Option(names = "--follow", description = "Goes on with every change, until Enter or Ctrl-C; then compares.")
+        @Option(
+                names = "--follow",
+                description = "Keep copying changes until you press Enter or Ctrl-C, and then verify the copy.")
         boolean follow;
 
-        @Option(names = "--replace", description = "Also changes and deletes keys of Parley that are not as in etcd.")
+        @Option(
+                names = "--replace",
+                description =
+                        "Overwrite keys in Parley that differ from etcd, and delete keys that etcd does not have.")
         boolean replace;
 
         @Mixin
@@ -91,10 +100,11 @@ public final class EtcdCommands {
         public void run() {
             boolean isFile = hasOption("--file");
             if (isFile == !from.isEmpty()) {
-                throw usageError("either --from or --file is needed");
+                throw usageError("specify either --from or --file");
             }
             if (isFile && follow) {
-                throw usageError("a file cannot be followed");
+                throw usageError(
+                        "--follow cannot be combined with --file; use --from to follow a running etcd cluster");
             }
             try (var shown = new ProgressLine(terminal)) {
                 Import moving = new Import(parley(endpoint, terminal), new ToldOnScreen(shown), prefix);
@@ -199,8 +209,8 @@ public final class EtcdCommands {
             if (!found.isEqual()) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "etcd has " + found.sourceText() + ", Parley has " + found.targetText() + ": "
-                                + String.join(", ", found.differences()));
+                        "the stores differ: etcd has " + found.sourceText() + ", Parley has " + found.targetText()
+                                + ": " + String.join(", ", found.differences()));
             }
             print(leftBehind.addTo(json(found)), "equal: " + found.targetText());
         }
@@ -212,15 +222,15 @@ public final class EtcdCommands {
 
     @Command(
             name = "etcd",
-            description = "Writes the keys, leases and history of a running cluster as a snapshot of etcd.")
+            description = "Exports the keys, leases and history of a running cluster as an etcd snapshot.")
     static final class ExportEtcd extends AskingCommand {
-        @Parameters(paramLabel = "<file>", description = "Where to; must not exist.")
+        @Parameters(paramLabel = "<file>", description = "The snapshot file to write, which must not exist yet.")
         Path file = Path.of("");
 
         @Override
         public void run() {
             if (Files.exists(file)) {
-                throw new CommandFailure(ExitCode.FAILED, file + " is there already; nothing was written");
+                throw new CommandFailure(ExitCode.FAILED, file + " already exists; nothing was written");
             }
             FileFailure.requireDirectoryFor(file);
             Gateway parley = parley(endpoint, terminal);
@@ -252,8 +262,8 @@ public final class EtcdCommands {
                                 .createObjectNode()
                                 .put("file", file.toString())
                                 .put("bytes", bytes)),
-                        "wrote " + bytes + " bytes; start an etcd from them with: etcdutl snapshot restore " + file
-                                + " --data-dir DIRECTORY");
+                        "wrote " + bytes + " bytes; to restore the snapshot for etcd, run: etcdutl snapshot restore "
+                                + file + " --data-dir DIRECTORY");
             } catch (MovingFailure failure) {
                 throw failure(failure);
             } catch (IOException failure) {

@@ -27,16 +27,26 @@ public final class EtcdOptions {
     @Option(
             names = "--user",
             paramLabel = "<name[:password]>",
-            description = "The user of etcd; else ETCDCTL_USER. The password can also be in ETCDCTL_PASSWORD.")
+            description = "Authenticate to etcd as this user. The password can also be set in ETCDCTL_PASSWORD."
+                    + " Default: ETCDCTL_USER.")
     private String user = "";
 
-    @Option(names = "--cacert", paramLabel = "<file>", description = "The CA of etcd; else ETCDCTL_CACERT.")
+    @Option(
+            names = "--cacert",
+            paramLabel = "<file>",
+            description = "Verify etcd's TLS certificate with this CA certificate. Default: ETCDCTL_CACERT.")
     private String authorities = "";
 
-    @Option(names = "--cert", paramLabel = "<file>", description = "A client certificate for etcd; else ETCDCTL_CERT.")
+    @Option(
+            names = "--cert",
+            paramLabel = "<file>",
+            description = "Present this client certificate to etcd. Default: ETCDCTL_CERT.")
     private String certificate = "";
 
-    @Option(names = "--key", paramLabel = "<file>", description = "The key of that certificate; else ETCDCTL_KEY.")
+    @Option(
+            names = "--key",
+            paramLabel = "<file>",
+            description = "The private key of the client certificate. Default: ETCDCTL_KEY.")
     private String key = "";
 
     /** @param from URLs with commas, which may include a user and a password */
@@ -53,7 +63,7 @@ public final class EtcdOptions {
         String[] parts = login.get().split(":", 2);
         String password = given(parts.length == 2 ? parts[1] : "", environment, "ETCDCTL_PASSWORD")
                 .orElseThrow(() -> new CommandFailure(
-                        ExitCode.USAGE, "the user " + parts[0] + " of etcd needs a password; set ETCDCTL_PASSWORD"));
+                        ExitCode.USAGE, "the etcd user " + parts[0] + " needs a password; set ETCDCTL_PASSWORD"));
         return new LoggedInGateway(gateway, parts[0], password);
     }
 

@@ -72,7 +72,7 @@ final class Follower implements AutoCloseable {
         while (!closed && messages.hasNext()) {
             JsonNode result = messages.next().path("result");
             if (result.path("canceled").asBoolean()) {
-                lost = Optional.of("etcd has given up the history behind revision " + (next - 1));
+                lost = Optional.of("etcd has compacted the changes after revision " + (next - 1));
                 return false;
             }
             for (JsonNode event : result.path("events")) {

@@ -68,10 +68,12 @@ public record HttpGateway(
         String places = urls.stream().map(NodeUrl::toString).collect(Collectors.joining(", "));
         String hint = "";
         if (places.contains("https://")) {
-            String cause = why.startsWith("no TLS connection") ? why.substring(0, why.lastIndexOf(')') + 1) + "; " : "";
+            String cause = why.startsWith("cannot establish a TLS connection")
+                    ? why.substring(0, why.lastIndexOf(')') + 1) + "; "
+                    : "";
             hint = " (" + cause + (isEtcd() ? "check --cacert, --cert and --key)" : "check PARLEY_CA_FILE)");
         }
-        return program + " does not answer at " + places + hint;
+        return program + " does not respond at " + places + hint;
     }
 
     private boolean isEtcd() {
@@ -85,13 +87,15 @@ public record HttpGateway(
                         .asText(refusal.status() == 401 ? UNAUTHENTICATED : "HTTP " + refusal.status()));
         String message = path + " was refused by " + program + ": " + why;
         if (isEtcd() && refusal.status() == 404 && !json.has("message")) {
-            message = "etcd serves no JSON gateway at /v3, which is off by default with --config-file; set"
-                    + " enable-grpc-gateway: true, or " + BY_FILE;
+            message = "etcd does not serve its JSON gateway at /v3, which is disabled by default when etcd runs"
+                    + " with --config-file; set enable-grpc-gateway: true, or " + BY_FILE;
         } else if (isEtcd() && new String(refusal.body(), StandardCharsets.UTF_8).contains("CommonName")) {
-            message = "with authentication on, etcd's JSON gateway refuses a client certificate that has a common name;"
-                    + " use one without and --user, or " + BY_FILE;
+            message = "when authentication is enabled, etcd's JSON gateway refuses client certificates that have"
+                    + " a common name; use --user and a certificate without a common name, or " + BY_FILE;
         } else if (why.contains("user name is empty") || refusal.status() == 401) {
-            message += isEtcd() ? "; log in with --user" : "; name a token in " + AccessFile.VARIABLE;
+            message += isEtcd()
+                    ? "; log in with --user"
+                    : "; set " + AccessFile.VARIABLE + " to a file with a valid token";
         }
         return new CommandFailure(refusal.status() == 503 ? ExitCode.UNAVAILABLE : ExitCode.FAILED, message);
     }
@@ -118,7 +122,7 @@ public record HttpGateway(
         @Override
         public JsonNode next() {
             if (!hasNext()) {
-                throw new UncheckedIOException(new IOException("the answer ended"));
+                throw new UncheckedIOException(new IOException("the response ended unexpectedly"));
             }
             isNextBegun = false;
             try {

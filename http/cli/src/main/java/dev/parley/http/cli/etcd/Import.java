@@ -53,9 +53,9 @@ public final class Import {
                 new Pass(source, target, new Progress(told, "compared")).run(range, item -> true, changes -> {});
         if (found.conflictCount() > 0) {
             throw new MovingFailure(
-                    "nothing was changed, because Parley has keys that are not as in etcd, " + found.conflictCount()
-                            + " in all: " + String.join(", ", found.conflicts())
-                            + ". --replace makes them as in etcd, and deletes what etcd does not have",
+                    "nothing was changed, because Parley has keys that conflict with etcd (" + found.conflictCount()
+                            + " in total): " + String.join(", ", found.conflicts())
+                            + ". Use --replace to overwrite them and to delete the keys that etcd does not have",
                     false);
         }
     }
@@ -80,11 +80,11 @@ public final class Import {
                 leases.missing().forEach(found::seeMissingLease);
                 return found;
             }
-            told.say("etcd has given up the history at revision " + revision + "; everything is compared again");
+            told.say("etcd has compacted revision " + revision + "; comparing all keys again");
         }
         throw new MovingFailure(
-                "etcd gives up its history faster than all keys can be compared; have it keep more, or stop its"
-                        + " writers",
+                "etcd compacts its history faster than the keys can be compared; increase its"
+                        + " compaction retention, or stop the clients that write to etcd",
                 false);
     }
 
@@ -162,14 +162,14 @@ public final class Import {
                     }
                 }
             }
-            follower.lost().ifPresent(why -> told.say(why + "; everything is compared again"));
+            follower.lost().ifPresent(why -> told.say(why + "; comparing all keys again"));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (MovingFailure failure) {
             if (!failure.mayPass()) {
                 throw failure;
             }
-            told.say(failure.getMessage() + "; everything is compared again");
+            told.say(failure.getMessage() + "; comparing all keys again");
         }
     }
 

@@ -32,7 +32,7 @@ final class Progress {
     private String text(long now) {
         double seconds = (now - beganNanos) / 1e9;
         return doing + " " + passed + (total > 0 ? " of " + total : "") + " keys, " + Math.round(passed / seconds)
-                + " a second";
+                + " per second";
     }
 
     void end() {

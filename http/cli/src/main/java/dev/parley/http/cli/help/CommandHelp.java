@@ -15,6 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -23,12 +24,15 @@ public final class CommandHelp {
     /** Asks for every flag of a command that has one for each setting. */
     public static final String ALL = "--help-all";
 
+    private static final String PUNCTUATION = ".,:%";
+    private static final String MASKS = "þÞðÐ";
+
     private static final List<Group> GROUPS = List.of(
             new Group("Run nodes", "dev", "cluster", "node"),
             new Group("Use the store", "kv", "config", "run", "lease", "lock", "locks", "election", "process"),
-            new Group("See how it is", "status", "doctor", "events", "hook", "members", "verify", "prove", "bench"),
+            new Group("Inspect and operate", "status", "doctor", "events", "hook", "members", "prove", "bench"),
             new Group(
-                    "Decide who may do what",
+                    "Control access",
                     "login",
                     "logout",
                     "access",
@@ -41,7 +45,15 @@ public final class CommandHelp {
                     "quota",
                     "admin",
                     "cert"),
-            new Group("Copy and recover data", "backup", "restore", "extract", "recover", "import", "export"),
+            new Group(
+                    "Back up, recover and migrate",
+                    "backup",
+                    "verify",
+                    "restore",
+                    "extract",
+                    "recover",
+                    "import",
+                    "export"),
             new Group("Help", "help", "completion"));
 
     /** A heading, and the commands below it. */
@@ -70,12 +82,28 @@ public final class CommandHelp {
         CommandSpec command = help.commandSpec();
         ParseResult parsed = command.commandLine().getParseResult();
         boolean isLong = command.optionsMap().containsKey(ALL) && !(parsed != null && parsed.hasMatchedOption(ALL));
-        return isLong
-                ? help.optionListExcludingGroups(command.options().stream()
-                        .filter(option -> !option.hidden())
-                        .filter(option -> Arrays.stream(option.names()).anyMatch(name -> !name.contains(".")))
-                        .toList())
-                : help.optionList();
+        List<OptionSpec> shown = command.options().stream()
+                .filter(option -> !option.hidden())
+                .filter(option -> !isLong || Arrays.stream(option.names()).anyMatch(name -> !name.contains(".")))
+                .map(CommandHelp::withMaskedPunctuation)
+                .toList();
+        return translate(help.optionListExcludingGroups(shown), MASKS, PUNCTUATION);
+    }
+
+    /** Picocli wraps lines after punctuation, even inside an address, so letters replace the punctuation during layout. */
+    private static OptionSpec withMaskedPunctuation(OptionSpec option) {
+        String description = String.join(" ", option.description());
+        return option.toBuilder()
+                .description(translate(description, PUNCTUATION, MASKS))
+                .build();
+    }
+
+    private static String translate(String text, String from, String to) {
+        String result = text;
+        for (int i = 0; i < from.length(); i++) {
+            result = result.replace(from.charAt(i), to.charAt(i));
+        }
+        return result;
     }
 
     private static String examplesOf(CommandLine root, Help help) {
@@ -126,7 +154,7 @@ public final class CommandHelp {
             for (String name : group.commands()) {
                 // There is no command help; its words are taken apart before.
                 Help command = commands.remove(name);
-                String line = command == null ? "Shows the help of a command." : summary(command);
+                String line = command == null ? "Shows the help for a command." : summary(command);
                 text.append("  %-12s%s%n".formatted(name, line));
             }
         }

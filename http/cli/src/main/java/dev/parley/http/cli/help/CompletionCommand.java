@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code parley completion}: what a shell needs to complete commands and flags. */
-@Command(name = "completion", description = "Prints what lets a shell complete commands and flags.")
+@Command(name = "completion", description = "Prints a shell completion script.")
 public final class CompletionCommand extends BaseCommand implements Runnable {
 
-    @Parameters(paramLabel = "<shell>", description = "bash, zsh or fish.")
+    @Parameters(paramLabel = "<shell>", description = "The shell to generate the script for: bash, zsh or fish.")
     private Shell shell = Shell.BASH;
 
     /** Those that are known. */

@@ -23,7 +23,7 @@ public final class HookCommands {
     public static CommandLine line() {
         return CommandGroup.of(
                 "hook",
-                "Posts events to a chat or to another URL.",
+                "Manages webhooks, which post events to a chat service or another URL.",
                 new Put(),
                 new ListHooks(),
                 new Show(),
@@ -39,7 +39,7 @@ public final class HookCommands {
             aliases = "set",
             description = "Creates or replaces a hook, and warns if it cannot be called.")
     static final class Put extends AskingCommand {
-        @Parameters(paramLabel = "<hook>")
+        @Parameters(paramLabel = "<hook>", description = "The name of the hook.")
         String id = "";
 
         @Option(
@@ -47,16 +47,15 @@ public final class HookCommands {
                 required = true,
                 converter = OneLine.class,
                 paramLabel = "<url>",
-                description = "Where events are posted. The nodes' setting hooks.hosts must list the host.")
+                description = "Post events to this URL. Its host must be listed in the nodes' hooks.hosts setting.")
         String url = "";
 
         @Option(
                 names = {"--event", "--events"},
                 converter = OneLine.class,
                 paramLabel = "<event>",
-                description =
-                        "The events to post, separated by commas. The default is every event about --profile or --prefix,"
-                                + " or without those, every event except config_changed.")
+                description = "The events to post, separated by commas. Default: all events that match"
+                        + " --profile or --prefix, or all events except config_changed if neither flag is" + " set.")
         List<String> events = new ArrayList<>();
 
         @Option(
@@ -64,20 +63,22 @@ public final class HookCommands {
                 converter = OneLine.class,
                 split = ",",
                 paramLabel = "<profile>",
-                description = "Only events about the configuration of these profiles, including their base layers.")
+                description =
+                        "Post only events about the configuration of these profiles, including their base layers.")
         List<String> profiles = new ArrayList<>();
 
         @Option(
                 names = "--prefix",
                 converter = OneLine.class,
                 paramLabel = "<prefix>",
-                description = "Only events about configuration paths with this prefix.")
+                description = "Post only events about configuration paths with this prefix.")
         String prefix = "";
 
         @Option(
                 names = "--priority",
                 paramLabel = "<number>",
-                description = "0 to 1000. Hooks with a higher priority are called first.")
+                description = "The hook's priority, from 0 to 1000. Hooks with a higher priority are called first."
+                        + " Default: 0.")
         int priority;
 
         @Override
@@ -162,7 +163,7 @@ public final class HookCommands {
 
     @Command(name = "show", aliases = "get", description = "Shows a hook with its URL and the result of its last call.")
     static final class Show extends AskingCommand {
-        @Parameters(paramLabel = "<hook>")
+        @Parameters(paramLabel = "<hook>", description = "The name of the hook.")
         String id = "";
 
         @Override
@@ -176,7 +177,7 @@ public final class HookCommands {
             aliases = {"remove", "rm", "del"},
             description = "Deletes a hook and discards its undelivered events.")
     static final class Delete extends AskingCommand {
-        @Parameters(paramLabel = "<hook>")
+        @Parameters(paramLabel = "<hook>", description = "The name of the hook.")
         String id = "";
 
         @Override

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** {@code parley kv compact}: deletes old versions of keys ahead of the automatic compaction. */
 @Command(
         name = "compact",
-        description = "Permanently deletes the history of all keys below a revision. The current values are kept.")
+        description = "Permanently deletes the history of all keys before a revision. The current values are kept.")
 public final class CompactCommand extends AskingCommand {
     @Parameters(paramLabel = "<revision>", description = "The oldest revision that remains readable.")
     long revision;

@@ -42,7 +42,8 @@ final class EtcdctlTransaction {
                             .withArrayProperty(SECTIONS.get(section))
                             .add(section == 0 ? comparison(line) : operation(line));
                 } else {
-                    throw malformed("a transaction has three sections, and each empty line ends one of them");
+                    throw malformed("there are too many empty lines; a transaction has three sections, separated by one"
+                            + " empty line each");
                 }
             } catch (CommandFailure wrong) {
                 throw malformed("line " + number + ": " + wrong.getMessage());
@@ -63,7 +64,7 @@ final class EtcdctlTransaction {
                     case "version", "ver" -> "version";
                     case "create", "c" -> "create_revision";
                     case "mod", "m" -> "mod_revision";
-                    default -> throw malformed("a comparison must be of value, version, create or mod");
+                    default -> throw malformed("the target of a comparison must be value, version, create or mod");
                 };
         ObjectNode comparison = Endpoint.JSON
                 .createObjectNode()

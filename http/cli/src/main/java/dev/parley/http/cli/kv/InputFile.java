@@ -10,7 +10,10 @@ import picocli.CommandLine.Parameters;
 
 /** The argument that names the input of a command: a file, or standard input. */
 final class InputFile {
-    @Parameters(arity = "0..1", paramLabel = "<file>", description = "Default, or with a dash: standard input.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "<file>",
+            description = "The file to read, or - for standard input. Default: standard input.")
     private Path file = Path.of("-");
 
     /** @param what the content, for the prompt on a terminal */
@@ -19,7 +22,7 @@ final class InputFile {
             return Files.newInputStream(file);
         }
         if (terminal.inKind() == StreamKind.TERMINAL) {
-            terminal.err().println("reading " + what + " from here; Ctrl-D ends it");
+            terminal.err().println("reading " + what + " from standard input; press Ctrl-D to finish");
         }
         return terminal.in();
     }

@@ -19,16 +19,22 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "export",
-        description =
-                "Prints the keys of one revision as lines of JSON, for parley kv load. Leases are not exported. The export is complete only if the exit code is 0.")
+        description = "Exports a consistent snapshot of keys as JSON lines for parley kv load. Leases are not"
+                + " exported. The export is complete only if the exit code is 0.")
 public final class KeyExportCommand extends AskingCommand {
     /** JSON needs six bytes for a control character, so a longer text might not fit into a line of a bulk load. */
     private static final int TEXT_CHARS_MAX = 1_000_000;
 
-    @Option(names = "--revision", paramLabel = "<revision>", description = "Exports the keys as of this revision.")
+    @Option(
+            names = "--revision",
+            paramLabel = "<revision>",
+            description = "Export the keys as of this revision. Default: the current revision.")
     long revision;
 
-    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Default: all keys.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "<prefix>",
+            description = "Export only the keys with this prefix. Default: all keys.")
     String prefix = "";
 
     @Override

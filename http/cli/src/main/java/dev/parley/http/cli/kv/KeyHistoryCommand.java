@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 public final class KeyHistoryCommand extends AskingCommand {
     private static final int PAGE_SIZE = 1000;
 
-    @Option(names = "--limit", paramLabel = "<count>", description = "Lists at most this many versions.")
+    @Option(names = "--limit", paramLabel = "<count>", description = "List at most this many versions.")
     long limit = Long.MAX_VALUE;
 
-    @Parameters(paramLabel = "<key>")
+    @Parameters(paramLabel = "<key>", description = "The key whose versions to list.")
     String key = "";
 
     @Override

@@ -20,8 +20,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "load",
         aliases = "import",
-        description =
-                "Loads keys from lines of JSON, such as those of parley kv export. Each line is applied or refused on its own. Exits with 0 only if every line was applied.")
+        description = "Loads keys from JSON lines, such as the output of parley kv export. Each line succeeds"
+                + " or fails independently. Exits with 0 only if every line was applied.")
 public final class KeyLoadCommand extends AskingCommand {
     @Mixin
     InputFile input = new InputFile();
@@ -33,7 +33,7 @@ public final class KeyLoadCommand extends AskingCommand {
     @Override
     public void run() {
         long finishedLines = 0;
-        try (InputStream stream = input.open(terminal, "the lines")) {
+        try (InputStream stream = input.open(terminal, "JSON lines")) {
             var batches = new LineBatches(stream);
             for (byte[] batch = batches.next(); batch.length > 0; batch = batches.next()) {
                 send(batch, finishedLines);
@@ -72,8 +72,8 @@ public final class KeyLoadCommand extends AskingCommand {
         }
         throw new CommandFailure(
                 ExitCode.UNAVAILABLE,
-                "the node's response broke off, so it is unknown which lines from line " + (linesBefore + 1)
-                        + " on were applied");
+                "the node's response was cut off, so line " + (linesBefore + 1)
+                        + " and later lines may or may not have been applied");
     }
 
     private void report(JsonNode failed) {

@@ -13,17 +13,13 @@ import picocli.CommandLine.Parameters;
 /** {@code parley kv restore}: undoes the changes to a prefix since a revision. */
 @Command(
         name = "restore",
-        description =
-                "Reverts all keys with a prefix to their values at an earlier revision, and deletes those that did not exist then.")
+        description = "Reverts all keys with a prefix to an earlier revision. Keys that did not exist at that"
+                + " revision are deleted.")
 public final class KeyRestoreCommand extends AskingCommand {
-    @Option(
-            names = "--revision",
-            required = true,
-            paramLabel = "<revision>",
-            description = "The revision to return to.")
+    @Option(names = "--revision", required = true, paramLabel = "<revision>", description = "Revert to this revision.")
     long revision;
 
-    @Parameters(paramLabel = "<prefix>")
+    @Parameters(paramLabel = "<prefix>", description = "The prefix of the keys to revert.")
     String prefix = "";
 
     @Override

@@ -55,24 +55,32 @@ public final class KvCommands {
         return "/v1/kv/" + Endpoint.encode(key);
     }
 
-    @Command(name = "get", description = "Prints the value of a key, byte for byte. Exit 1 when there is none.")
+    @Command(
+            name = "get",
+            description = "Prints the value of a key exactly as it is stored. Exits with 1 if the key does not exist.")
     static final class Get extends AskingCommand {
         @Option(
                 names = "--prefix",
-                description =
-                        "Prints every key with this prefix, each followed by its value on the next line. Exits with 0 even if there is none.")
+                description = "Treat <key> as a prefix, and print each matching key with its value on the"
+                        + " next line. The exit code is 0 even if no key matches.")
         boolean prefix;
 
-        @Option(names = "--values-only", description = "With --prefix, prints only the values.")
+        @Option(names = "--values-only", description = "With --prefix, print only the values.")
         boolean valuesOnly;
 
-        @Option(names = "--stale", description = "What this one node has, without asking the others.")
+        @Option(
+                names = "--stale",
+                description =
+                        "Read from the node's local replica, which works without a quorum but may miss recent writes.")
         boolean stale;
 
-        @Option(names = "--revision", paramLabel = "<revision>", description = "The value as of this revision.")
+        @Option(
+                names = "--revision",
+                paramLabel = "<revision>",
+                description = "Read the value as of this revision. Default: the current revision.")
         long revision;
 
-        @Parameters(paramLabel = "<key>")
+        @Parameters(paramLabel = "<key>", description = "The key to read.")
         String key = "";
 
         @Override
@@ -129,42 +137,47 @@ public final class KvCommands {
         }
     }
 
-    @Command(name = "put", aliases = "set", description = "Stores a value under a key and prints its revision.")
+    @Command(name = "put", aliases = "set", description = "Sets the value of a key, and prints the new revision.")
     static final class Put extends AskingCommand {
         @Option(
                 names = "--content-type",
                 converter = OneLine.class,
                 paramLabel = "<type>",
-                description = "Kept with the value; application/octet-stream by default.")
+                description = "The content type to store with the value. Default: application/octet-stream.")
         String contentType = "";
 
         @Option(
                 names = "--ttl",
                 converter = OneLine.class,
                 paramLabel = "<duration>",
-                description = "The key goes by itself after this long.")
+                description = "Delete the key automatically after this time, such as 30s or 10m.")
         String ttl = "";
 
         @Option(
                 names = "--keep-alive",
-                description =
-                        "With --ttl, keeps the key until you stop the command, and then deletes it. Use this to register a service.")
+                description = "With --ttl, keep the key alive until you stop the command, and then delete the"
+                        + " key. Use this to register a service.")
         boolean keepAlive;
 
         @Option(
                 names = "--lease",
                 converter = OneLine.class,
                 paramLabel = "<id>",
-                description = "Attaches the key to a lease, so that it is deleted when the lease ends.")
+                description = "Attach the key to this lease, so that the key is deleted when the lease expires or is"
+                        + " revoked.")
         String lease = "";
 
         @Mixin
         IfRevision ifRevision = new IfRevision();
 
-        @Parameters(index = "0", paramLabel = "<key>")
+        @Parameters(index = "0", paramLabel = "<key>", description = "The key to write.")
         String key = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "<value>", description = "Without it: standard input.")
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "<value>",
+                description = "The value to store. Default: read the value from standard input.")
         String value = "";
 
         @Override
@@ -173,10 +186,10 @@ public final class KvCommands {
             headers.put("Content-Type", contentType.isEmpty() ? "application/octet-stream" : contentType);
             ifRevision.addTo(headers);
             if (!ttl.isEmpty() && !lease.isEmpty()) {
-                throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease exclude each other");
+                throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease cannot be combined");
             }
             if (keepAlive && ttl.isEmpty()) {
-                throw new CommandFailure(ExitCode.USAGE, "--keep-alive needs --ttl");
+                throw new CommandFailure(ExitCode.USAGE, "--keep-alive requires --ttl");
             }
             Duration life = keepAlive ? LeaseKeeper.duration("--ttl", ttl) : Duration.ZERO;
             String query = (ttl.isEmpty() ? "" : "?ttl=" + Endpoint.encode(ttl))
@@ -199,18 +212,19 @@ public final class KvCommands {
     @Command(
             name = "del",
             aliases = {"delete", "rm", "remove"},
-            description = "Deletes a key and prints how many there were: 0 or 1.")
+            description = "Deletes a key or all keys with a prefix, and prints the number of deleted keys.")
     static final class Delete extends AskingCommand {
-        @Option(names = "--prefix", description = "Deletes all keys that begin so, and prints how many there were.")
+        @Option(names = "--prefix", description = "Treat <key> as a prefix, and delete all matching keys.")
         boolean prefix;
 
-        @Parameters(paramLabel = "<key>")
+        @Parameters(paramLabel = "<key>", description = "The key to delete.")
         String key = "";
 
         @Override
         public void run() {
             if (prefix && key.isEmpty()) {
-                throw new CommandFailure(ExitCode.USAGE, "with --prefix the key must not be empty");
+                throw new CommandFailure(
+                        ExitCode.USAGE, "the prefix must not be empty, because that would delete all keys");
             }
             String deleted = prefix
                     ? delete("/v1/kv?prefix=" + Endpoint.encode(key))
@@ -225,14 +239,17 @@ public final class KvCommands {
     @Command(
             name = "ls",
             aliases = "list",
-            description = "Lists keys, one a line, in order; with --output, also their values.")
+            description = "Lists keys in sorted order, one per line. Use --output to include their values.")
     static final class ListKeys extends AskingCommand {
         private static final int PAGE = 1000;
 
-        @Option(names = "--limit", paramLabel = "<count>", description = "At most so many.")
+        @Option(names = "--limit", paramLabel = "<count>", description = "List at most this many keys.")
         long limit = Long.MAX_VALUE;
 
-        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: every key.")
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "<prefix>",
+                description = "List only the keys with this prefix. Default: all keys.")
         String prefix = "";
 
         @Override
@@ -260,18 +277,21 @@ public final class KvCommands {
         }
     }
 
-    @Command(name = "watch", description = "Prints each change of a key as one line of JSON, as it happens.")
+    @Command(name = "watch", description = "Watches a key or prefix, and prints each change as a line of JSON.")
     static final class Watch extends AskingCommand {
-        @Option(names = "--prefix", description = "Watches all keys that begin so.")
+        @Option(names = "--prefix", description = "Treat <key> as a prefix, and watch all matching keys.")
         boolean prefix;
 
-        @Option(names = "--from", paramLabel = "<revision>", description = "Begins there; from now on without it.")
+        @Option(
+                names = "--from",
+                paramLabel = "<revision>",
+                description = "Start at this revision. Default: show only new changes.")
         long from;
 
-        @Option(names = "--count", paramLabel = "<count>", description = "Ends after so many changes.")
+        @Option(names = "--count", paramLabel = "<count>", description = "Exit after this many changes.")
         long count = Long.MAX_VALUE;
 
-        @Parameters(paramLabel = "<key>")
+        @Parameters(paramLabel = "<key>", description = "The key to watch.")
         String key = "";
 
         @Override

@@ -19,10 +19,10 @@ import picocli.CommandLine.Mixin;
 /** {@code parley kv txn}: runs a transaction that is written as JSON or as for etcdctl. */
 @Command(
         name = "txn",
-        description =
-                "Compares and changes several keys atomically. The input is the JSON of POST /v1/txn, or the text of etcdctl txn:"
-                        + " comparisons, an empty line, operations on success, an empty line, operations on failure."
-                        + " Prints SUCCESS or FAILURE and the results. Exits with 1 if a comparison was false.")
+        description = "Runs a transaction, which compares and changes several keys atomically. The input is"
+                + " either the JSON body of POST /v1/txn or the format of etcdctl txn: comparisons,"
+                + " operations on success and operations on failure, separated by empty lines. Prints"
+                + " SUCCESS or FAILURE, followed by the results. Exits with 1 if a comparison was false.")
 public final class TxnCommand extends AskingCommand implements IExitCodeGenerator {
     /** The size of the largest request that a node accepts. */
     private static final int INPUT_BYTES_MAX = 8 << 20;
@@ -61,7 +61,8 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
             byte[] bytes = stream.readNBytes(INPUT_BYTES_MAX + 1);
             if (bytes.length > INPUT_BYTES_MAX) {
                 throw new CommandFailure(
-                        ExitCode.USAGE, "a transaction can have at most 8 MiB; parley kv load has no such limit");
+                        ExitCode.USAGE,
+                        "the transaction exceeds the size limit of 8 MiB; use parley kv load for bulk data");
             }
             return TextEncoding.ofJson(bytes, 0, bytes.length).decode(bytes, 0, bytes.length);
         } catch (CharacterCodingException malformed) {
@@ -84,7 +85,9 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
         }
         result.at("/range/items").forEach(item -> KeyValueLines.print(terminal, item));
         if (result.at("/range/more").asBoolean()) {
-            terminal.err().println("parley: a range has more keys than the transaction returned");
+            terminal.err()
+                    .println(
+                            "parley: the output is truncated, because a range has more keys than the transaction returned");
         }
     }
 }

@@ -34,7 +34,7 @@ public final class LeaseCommands {
         @Parameters(
                 converter = OneLine.class,
                 paramLabel = "<ttl>",
-                description = "The time to live, 1s to 24h. A number without a unit means seconds.")
+                description = "The lease's time to live, from 1s to 24h. A number without a unit means seconds.")
         String ttl = "";
 
         @Override
@@ -64,7 +64,7 @@ public final class LeaseCommands {
             aliases = {"get", "timetolive"},
             description = "Shows the remaining time of a lease, and the keys that are attached to it.")
     static final class Show extends AskingCommand {
-        @Parameters(converter = OneLine.class, paramLabel = "<id>")
+        @Parameters(converter = OneLine.class, paramLabel = "<id>", description = "The id of the lease.")
         String id = "";
 
         @Override
@@ -75,13 +75,13 @@ public final class LeaseCommands {
 
     @Command(
             name = "keep-alive",
-            description =
-                    "Renews a lease until you stop the command, and then leaves the lease to expire. Exits with 1 if the lease has ended.")
+            description = "Renews a lease until you stop the command. The lease then expires after its time"
+                    + " to live. Exits with 1 if the lease has expired or was revoked.")
     static final class KeepAlive extends AskingCommand {
-        @Option(names = "--once", description = "Renews the lease once and exits.")
+        @Option(names = "--once", description = "Renew the lease once, and then exit.")
         boolean once;
 
-        @Parameters(converter = OneLine.class, paramLabel = "<id>")
+        @Parameters(converter = OneLine.class, paramLabel = "<id>", description = "The id of the lease.")
         String id = "";
 
         @Override
@@ -99,7 +99,7 @@ public final class LeaseCommands {
 
     @Command(name = "revoke", description = "Revokes a lease, which deletes its keys and releases its locks.")
     static final class Revoke extends AskingCommand {
-        @Parameters(converter = OneLine.class, paramLabel = "<id>")
+        @Parameters(converter = OneLine.class, paramLabel = "<id>", description = "The id of the lease.")
         String id = "";
 
         @Override

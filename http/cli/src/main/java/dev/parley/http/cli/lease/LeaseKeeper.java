@@ -33,7 +33,7 @@ public final class LeaseKeeper {
     public static Duration duration(String flag, String text) {
         return Units.duration(text)
                 .orElseThrow(() -> new CommandFailure(
-                        ExitCode.USAGE, flag + " must be a whole number and a unit, such as 30s, was " + text));
+                        ExitCode.USAGE, flag + " must be a whole number with a unit, such as 30s, but was " + text));
     }
 
     /** The time between two renewals. Several in a row can fail before the lease is in danger. */
@@ -65,8 +65,9 @@ public final class LeaseKeeper {
         if (!renewer.isStopped()) {
             renewer.revoke(renewer.lost().isDone() ? REVOKE_TIMEOUT_AFTER_LOSS : REVOKE_TIMEOUT)
                     .ifPresent(failure -> terminal.err()
-                            .println("parley: the lease " + renewer.id() + " may last for another " + ttl.toSeconds()
-                                    + " s: " + FailureMessages.causes(failure)));
+                            .println("parley: the lease " + renewer.id()
+                                    + " could not be revoked, and may last for another " + ttl.toSeconds() + " s: "
+                                    + FailureMessages.causes(failure)));
         }
     }
 }

@@ -132,7 +132,8 @@ public final class ServiceRegistration {
 
     private CommandFailure notRestored() {
         return new CommandFailure(
-                ExitCode.FAILED, key + " is not registered again, because it was revoked, deleted or replaced");
+                ExitCode.FAILED,
+                key + " was not registered again, because its lease was revoked or the key was deleted or replaced");
     }
 
     private NodeAnswer put(Map<String, String> headers) {

@@ -28,24 +28,30 @@ final class CampaignCommand extends AskingCommand {
             names = "--lease",
             converter = OneLine.class,
             paramLabel = "<id>",
-            description = "Exits once elected. The leadership then lasts as long as this lease, which you keep alive.")
+            description = "Hold the leadership under this lease, and exit once elected. You must keep the lease alive"
+                    + " yourself.")
     String lease = "";
 
     @Option(
             names = "--candidate",
             converter = OneLine.class,
             paramLabel = "<name>",
-            description = "The name that others see. Default: the host name and the process id.")
+            description =
+                    "The candidate's name, which other clients can see. Default: the host name and the process id.")
     String candidate = "";
 
-    @Parameters(index = "0", converter = OneLine.class, paramLabel = "<election>")
+    @Parameters(
+            index = "0",
+            converter = OneLine.class,
+            paramLabel = "<election>",
+            description = "The name of the election.")
     String name = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "<value>",
-            description = "What the leader publishes, such as its address.")
+            description = "The value to publish as the leader, such as an address.")
     String value = "";
 
     @Override

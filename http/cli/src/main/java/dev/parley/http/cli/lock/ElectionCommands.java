@@ -42,7 +42,7 @@ public final class ElectionCommands {
             name = "leader",
             description = "Prints the value that the leader publishes. Exits with 1 if there is no leader.")
     static final class LeaderValue extends AskingCommand {
-        @Parameters(converter = OneLine.class, paramLabel = "<election>")
+        @Parameters(converter = OneLine.class, paramLabel = "<election>", description = "The name of the election.")
         String name = "";
 
         @Override
@@ -64,7 +64,7 @@ public final class ElectionCommands {
             aliases = "get",
             description = "Shows the leader of an election with its token and lease, and the waiting candidates.")
     static final class Show extends AskingCommand {
-        @Parameters(converter = OneLine.class, paramLabel = "<election>")
+        @Parameters(converter = OneLine.class, paramLabel = "<election>", description = "The name of the election.")
         String name = "";
 
         @Override
@@ -79,10 +79,10 @@ public final class ElectionCommands {
             description =
                     "Prints the leader's token, name and value, now and after each change. Dashes mean that there is no leader.")
     static final class Observe extends AskingCommand {
-        @Option(names = "--count", paramLabel = "<count>", description = "Exits after this many lines.")
+        @Option(names = "--count", paramLabel = "<count>", description = "Exit after printing this many lines.")
         long count = Long.MAX_VALUE;
 
-        @Parameters(converter = OneLine.class, paramLabel = "<election>")
+        @Parameters(converter = OneLine.class, paramLabel = "<election>", description = "The name of the election.")
         String name = "";
 
         @Override
@@ -106,14 +106,19 @@ public final class ElectionCommands {
         }
     }
 
-    @Command(
-            name = "resign",
-            description = "Ends the leadership that has this token, so that the next candidate is elected.")
+    @Command(name = "resign", description = "Makes the leader resign, so that the next candidate is elected.")
     static final class Resign extends AskingCommand {
-        @Parameters(index = "0", converter = OneLine.class, paramLabel = "<election>")
+        @Parameters(
+                index = "0",
+                converter = OneLine.class,
+                paramLabel = "<election>",
+                description = "The name of the election.")
         String name = "";
 
-        @Parameters(index = "1", paramLabel = "<token>", description = "As parley election show prints it.")
+        @Parameters(
+                index = "1",
+                paramLabel = "<token>",
+                description = "The leader's fencing token, as printed by parley election show.")
         long token;
 
         @Override

@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
 /** {@code parley lock}: runs a program while a lock is held, so that it runs once in the cluster. */
 @Command(
         name = "lock",
-        description =
-                "Runs a program while holding a lock, and exits as it does. A program whose lock is lost is ended."
-                        + " In its environment, PARLEY_FENCE is what a write sends as Parley-Fence, so that the store refuses it"
-                        + " when the lock is lost.")
+        description = "Runs a program while holding a lock. Exits with the program's exit code, and stops the"
+                + " program if the lock is lost. The program can send its environment variable"
+                + " PARLEY_FENCE in the Parley-Fence header, so that its writes are refused once the lock"
+                + " is lost.")
 public final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerator {
     @Mixin
     LockAcquisition acquisition = new LockAcquisition();
@@ -29,7 +29,7 @@ public final class GuardedRunCommand extends AskingCommand implements IExitCodeG
     @Option(
             names = "--limit",
             paramLabel = "<count>",
-            description = "Uses a semaphore instead of a lock, so that this many programs can run at once.")
+            description = "Use a semaphore instead of a lock, so that this many programs can run at once.")
     @Nullable
     Long limit;
 
@@ -37,17 +37,18 @@ public final class GuardedRunCommand extends AskingCommand implements IExitCodeG
             names = "--stop-timeout",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "The time between SIGTERM and SIGKILL, during which the lock is still held. Default: 30s")
+            description = "How long the program has to stop after SIGTERM before it is killed. The lock is held"
+                    + " during this time. Default: 30s.")
     String stopTimeout = "30s";
 
-    @Parameters(index = "0", converter = OneLine.class, paramLabel = "<lock>")
+    @Parameters(index = "0", converter = OneLine.class, paramLabel = "<lock>", description = "The name of the lock.")
     String name = "";
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "<program>",
-            description = "With its arguments. Put -- before it.")
+            description = "The program to run, and its arguments. Put -- before the program's name.")
     List<String> program = List.of();
 
     private int exitCode = ExitCode.OK;

@@ -29,14 +29,15 @@ public final class LockAcquisition {
             names = "--ttl",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "How long others wait when this machine fails, 10s to 24h. Default: 30s")
+            description = "The lease's time to live, from 10s to 24h. If this machine fails, other clients wait up to"
+                    + " this long to take over. Default: 30s.")
     private @Nullable String ttl;
 
     @Option(
             names = "--wait",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "Gives up after this long, with exit code 1. By default, the command waits for its turn.")
+            description = "Stop waiting after this time, and exit with 1. Default: wait indefinitely.")
     private String wait = "";
 
     /** The name under which others see this process as a holder or a candidate. */
@@ -47,7 +48,7 @@ public final class LockAcquisition {
     public Duration ttl() {
         Duration parsed = LeaseKeeper.duration("--ttl", ttl == null ? "30s" : ttl);
         if (parsed.toSeconds() < 10 || parsed.toHours() > 24) {
-            throw new CommandFailure(ExitCode.USAGE, "--ttl must be from 10s to 24h, was " + ttl);
+            throw new CommandFailure(ExitCode.USAGE, "--ttl must be from 10s to 24h, but was " + ttl);
         }
         return parsed;
     }
@@ -93,7 +94,7 @@ public final class LockAcquisition {
             String lease,
             BiFunction<LockWaiter, Duration, T> operation) {
         if (!lease.isEmpty() && ttl != null) {
-            throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease exclude each other");
+            throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease cannot be combined");
         }
         ObjectNode request =
                 lease.isEmpty() ? claim.request() : claim.request().deepCopy().put("lease", lease);
@@ -110,7 +111,7 @@ public final class LockAcquisition {
             return operation.apply(waiter, timeout);
         } catch (RequestFailure refused) {
             CommandFailure failure = FailureMessages.of(refused);
-            String others = claim.kind().equals("election") ? "another candidate leads " : "others hold ";
+            String others = claim.kind().equals("election") ? "another candidate leads " : "another client holds ";
             throw refused.is("lock-held") ? failure.withMessage(others + claim.subject()) : failure;
         }
     }

@@ -82,7 +82,7 @@ public final class LockedJob {
             }
             // A signal to the whole process group can end the program before this JVM notices it.
             if (stopSignal == null) {
-                warn("the program has left processes running, which are stopped before the lock is released");
+                warn("the program has left processes running; stopping them before the lock is released");
             }
         }
         stop(job);
@@ -90,7 +90,7 @@ public final class LockedJob {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "the lock " + lock + " was lost, and the program "
-                            + (job.tree().isRunning() ? "could not be ended" : "was ended"));
+                            + (job.tree().isRunning() ? "could not be stopped" : "was stopped"));
         }
         return job.tree().isRunning() ? ExitCode.FAILED : job.exitCode();
     }
@@ -109,9 +109,9 @@ public final class LockedJob {
         warn(
                 timeUntilKill().isPositive()
                         ? "the program did not stop within --stop-timeout, and was sent SIGKILL"
-                        : "the program did not stop before the end of its lock, and was sent SIGKILL");
+                        : "the program was still running when the lock was about to expire, and was sent" + " SIGKILL");
         if (!awaitEnd(job, KILL_TIME) && !isLost()) {
-            warn("some of the program's processes cannot be killed; the lock is held until they end");
+            warn("some of the program's processes cannot be killed; the lock is held until they exit");
             awaitEnd(job, Wakeups.FOREVER);
         }
     }

@@ -34,7 +34,7 @@ public final class LocksCommands {
 
     /** Locks and semaphores have separate names, so a command has to be told which of them it is about. */
     static final class LockOrSemaphore {
-        @Option(names = "--semaphore", description = "Applies the command to semaphores instead of locks.")
+        @Option(names = "--semaphore", description = "Operate on semaphores instead of locks.")
         boolean isSemaphore;
 
         String path() {
@@ -86,12 +86,15 @@ public final class LocksCommands {
     @Command(
             name = "show",
             aliases = "get",
-            description = "Shows who holds a lock, with which token and lease, and who waits for it.")
+            description = "Shows the holders of a lock with their fencing tokens and leases, and the waiting clients.")
     static final class Show extends AskingCommand {
         @Mixin
         LockOrSemaphore kind = new LockOrSemaphore();
 
-        @Parameters(converter = OneLine.class, paramLabel = "<name>")
+        @Parameters(
+                converter = OneLine.class,
+                paramLabel = "<name>",
+                description = "The name of the lock or semaphore.")
         String name = "";
 
         @Override
@@ -113,17 +116,20 @@ public final class LocksCommands {
                 names = "--lease",
                 converter = OneLine.class,
                 paramLabel = "<id>",
-                description = "Holds the lock under this lease instead of a new one.")
+                description = "Hold the lock under this lease. Default: a new lease.")
         String lease = "";
 
         @Option(
                 names = "--limit",
                 paramLabel = "<count>",
-                description = "Acquires one permit of a semaphore that has this many.")
+                description = "Instead of a lock, acquire one permit of a semaphore with this many permits.")
         @Nullable
         Long limit;
 
-        @Parameters(converter = OneLine.class, paramLabel = "<name>")
+        @Parameters(
+                converter = OneLine.class,
+                paramLabel = "<name>",
+                description = "The name of the lock or semaphore.")
         String name = "";
 
         @Override
@@ -133,17 +139,22 @@ public final class LocksCommands {
         }
     }
 
-    @Command(
-            name = "release",
-            description = "Releases the lock of the holder that has this token, even if the holder is still running.")
+    @Command(name = "release", description = "Releases a lock, even if its holder is still running.")
     static final class Release extends AskingCommand {
         @Mixin
         LockOrSemaphore kind = new LockOrSemaphore();
 
-        @Parameters(index = "0", converter = OneLine.class, paramLabel = "<name>")
+        @Parameters(
+                index = "0",
+                converter = OneLine.class,
+                paramLabel = "<name>",
+                description = "The name of the lock or semaphore.")
         String name = "";
 
-        @Parameters(index = "1", paramLabel = "<token>", description = "As parley locks show prints it.")
+        @Parameters(
+                index = "1",
+                paramLabel = "<token>",
+                description = "The holder's fencing token, as printed by parley locks show.")
         long token;
 
         @Override

@@ -14,7 +14,10 @@ import picocli.CommandLine.Parameters;
         description =
                 "Prepares a node for shutdown. The node reports that it is not ready, and begins to hand its leadership and its processes to other nodes. It stays drained until it is restarted.")
 public final class DrainCommand extends AskingCommand {
-    @Parameters(converter = OneLine.class, paramLabel = "<id>")
+    @Parameters(
+            converter = OneLine.class,
+            paramLabel = "<id>",
+            description = "The id of the node, or self for the node at --endpoint.")
     String id = "";
 
     @Override
@@ -22,7 +25,7 @@ public final class DrainCommand extends AskingCommand {
         if (id.equals("self") && endpoint.nodes(terminal).stream().distinct().count() > 1) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "self is ambiguous with several endpoints; give the node's id, or a single --endpoint");
+                    "\"self\" is ambiguous with several endpoints; specify the node's id, or a single" + " --endpoint");
         }
         post("/v1/members/" + Endpoint.encodeName(id) + ":drain");
         print(Endpoint.JSON.createObjectNode().put("draining", id), "draining " + id);

@@ -19,7 +19,7 @@ public final class MembersCommands {
     public static CommandLine line() {
         return CommandGroup.of(
                 "members",
-                "Lists, drains and removes registered nodes, and changes which of them vote.",
+                "Lists, drains and removes cluster members, and changes the voters.",
                 new ListMembers(),
                 new Promote(),
                 new Demote(),
@@ -28,7 +28,10 @@ public final class MembersCommands {
                 new Remove());
     }
 
-    @Command(name = "list", aliases = "ls", description = "Prints the registered nodes.")
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "Lists the members of the cluster, including those that are down.")
     static final class ListMembers extends AskingCommand {
         @Override
         public void run() {
@@ -46,9 +49,11 @@ public final class MembersCommands {
         }
     }
 
-    @Command(name = "promote", description = "Gives a node a vote in the embedded ZooKeeper, once it has caught up.")
+    @Command(
+            name = "promote",
+            description = "Makes a node a voter in the embedded ZooKeeper ensemble, once the node has caught up.")
     static final class Promote extends AskingCommand {
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the node.")
         String id = "";
 
         @Override
@@ -58,9 +63,9 @@ public final class MembersCommands {
         }
     }
 
-    @Command(name = "demote", description = "Takes the vote of a node away. The node continues to serve.")
+    @Command(name = "demote", description = "Makes a voter a non-voting member. The node continues to serve requests.")
     static final class Demote extends AskingCommand {
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the node.")
         String id = "";
 
         @Override
@@ -72,12 +77,12 @@ public final class MembersCommands {
 
     @Command(
             name = "replace",
-            description = "Moves the vote of one node, which may be down, to another node in one step.")
+            description = "Replaces a voter with another node in one step. The old voter may be down.")
     static final class Replace extends AskingCommand {
-        @Parameters(index = "0", paramLabel = "<old>")
+        @Parameters(index = "0", paramLabel = "<old>", description = "The id of the voter to replace.")
         String former = "";
 
-        @Parameters(index = "1", paramLabel = "<new>")
+        @Parameters(index = "1", paramLabel = "<new>", description = "The id of the node that becomes a voter.")
         String successor = "";
 
         @Override
@@ -93,9 +98,10 @@ public final class MembersCommands {
     @Command(
             name = "remove",
             aliases = {"rm", "delete", "del"},
-            description = "Ends the registration of a node that will not come back; it no longer holds the log.")
+            description = "Removes a stopped node from the cluster. The cluster then stops keeping log entries for"
+                    + " that node.")
     static final class Remove extends AskingCommand {
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the node.")
         String id = "";
 
         @Override

@@ -30,9 +30,9 @@ import picocli.CommandLine.Option;
 /** {@code parley cluster}: several nodes on this machine, each a process. */
 @Command(
         name = "cluster",
-        description = "Runs a cluster on this machine, each node a process of its own. Prints a line for each, then"
-                + " ready. A node that dies is reported and not restarted. Started again with the same --data it"
-                + " continues.")
+        description = "Runs a local cluster, with one process per node. Prints each node's process id and URL,"
+                + " followed by \"ready\". A node that dies is reported but not restarted. Use the same --data"
+                + " again to restart the cluster with its data.")
 public final class ClusterCommand extends BaseCommand implements Runnable {
     private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
     private static final int NODES_MAX = 9;
@@ -44,45 +44,56 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
     private final CountDownLatch allGone = new CountDownLatch(1);
     private final AtomicInteger exitCode = new AtomicInteger(ExitCode.OK);
 
-    @Option(names = "--nodes", paramLabel = "<count>", description = "1 to 9. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--nodes",
+            paramLabel = "<count>",
+            description = "The number of nodes, from 1 to 9. Default: ${DEFAULT-VALUE}.")
     private int nodes = 3;
 
     @Option(
             names = "--voters",
             paramLabel = "<3 or 5>",
-            description =
-                    "Sets cluster.voters: the cluster promotes nodes until so many vote, and replaces voters that stay down."
-                            + " Default: the nodes that founded the cluster vote")
+            description = "Maintain this number of voters (the setting cluster.voters). The cluster promotes"
+                    + " nodes as needed, and replaces voters that stay down. Default: the initial voters"
+                    + " do not change.")
     private Optional<Integer> voters = Optional.empty();
 
     @Option(
             names = "--port",
             paramLabel = "<port>",
-            description = "Of the first node; the others follow upward. ZooKeeper's are 10000, 15000 and 20000 above,"
-                    + " or the next free ones. Default: ${DEFAULT-VALUE}, or the next free ones")
+            description = "The HTTP port of the first node. The other nodes use the ports that follow. ZooKeeper uses"
+                    + " each port plus 10000, 15000 and 20000, or the next free ports. Default: ${DEFAULT-VALUE},"
+                    + " or the next free range.")
     private int port = 7071;
 
-    @Option(names = "--data", paramLabel = "<path>", description = "Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--data",
+            paramLabel = "<path>",
+            description = "The directory for the nodes' data and logs. Default: ${DEFAULT-VALUE}.")
     private Path data = Path.of("./data/cluster");
 
     @Option(
             names = "--secure",
-            description = "Turns on TLS, makes an administrator and enforces rights. Prints the curl line that works.")
+            description =
+                    "Enable TLS, create an administrator, enforce access control, and print a sample curl command.")
     private boolean secure;
 
-    @Option(names = "--log-format", paramLabel = "<text or json>", description = "Of the nodes' log files.")
+    @Option(
+            names = "--log-format",
+            paramLabel = "<text or json>",
+            description = "The format of the nodes' log files. Default: text.")
     private String logFormat = "text";
 
     @Override
     public void run() {
         if (nodes < 1 || nodes > NODES_MAX) {
-            throw usageError("--nodes must be from 1 to " + NODES_MAX + ", was " + nodes);
+            throw usageError("--nodes must be from 1 to " + NODES_MAX + ", but was " + nodes);
         }
         if (port < PORT_MIN || port + nodes > 65_536) {
-            throw usageError("--port must be from " + PORT_MIN + " to " + (65_536 - nodes) + ", was " + port);
+            throw usageError("--port must be from " + PORT_MIN + " to " + (65_536 - nodes) + ", but was " + port);
         }
         if (voters.filter(count -> count != 3 && count != 5).isPresent()) {
-            throw usageError("--voters must be 3 or 5, was " + voters.get());
+            throw usageError("--voters must be 3 or 5, but was " + voters.get());
         }
         var layout =
                 ClusterLayout.in(data, nodes, firstPort(), voters.orElse(nodes)).onFreePorts();
@@ -107,11 +118,11 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
             terminal.out().println("ready");
             security.map(nodes -> nodes.hints(first)).ifPresent(hints -> hints.forEach(terminal.out()::println));
         } else if (!stopping.get()) {
-            throw failed(String.join(", ", dead) + " ended before the cluster was ready; the logs are " + data
+            throw failed(String.join(", ", dead) + " exited before the cluster was ready; see the logs in " + data
                     + "/n*/parley.log");
         }
         awaitQuietly(allGone);
-        throw failed("every node has ended");
+        throw failed("all nodes have exited");
     }
 
     private CommandFailure failed(String sentence) {
@@ -170,8 +181,8 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
             int free = new FreePorts(FreePorts.HOST).row(port, nodes);
             if (free != port) {
                 terminal.err()
-                        .println("parley: not all ports from " + port + " on are free; the nodes are at " + free
-                                + " and above");
+                        .println("parley: some of the ports starting at " + port
+                                + " are in use, so the nodes' ports start at " + free + " instead");
             }
             return free;
         }
@@ -181,8 +192,8 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
                 .ifPresent(taken -> {
                     throw new CommandFailure(
                             ExitCode.FAILED,
-                            "port " + taken + " is taken; choose others with --port (n" + (taken - port + 1)
-                                    + " listens there)");
+                            "port " + taken + " is already in use, so node n" + (taken - port + 1)
+                                    + " cannot listen on it; choose other ports with --port");
                 });
         return port;
     }

@@ -52,8 +52,8 @@ public record ClusterLayout(Path data, int nodes, int port, List<Ports> zookeepe
             if (nodes < servers) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
-                        "--nodes must be at least " + servers + ", the ZooKeeper servers that " + data
-                                + " began with, was " + nodes);
+                        "--nodes must be at least " + servers + ", but was " + nodes + "; the cluster in " + data
+                                + " was created with " + servers + " voters");
             }
             List<Ports> usual = IntStream.range(port, port + servers)
                     .mapToObj(Ports::derivedFrom)

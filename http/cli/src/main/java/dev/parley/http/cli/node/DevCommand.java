@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
 /** {@code parley dev}: one node to try things with. */
 @Command(
         name = "dev",
-        description = "Runs one node with a ZooKeeper server of its own, on this machine only. Prints where it is; all"
-                + " else goes to its log file.")
+        description = "Runs a single local node for development. The node has an embedded ZooKeeper server. The"
+                + " command prints the node's URL, and writes log messages to a file.")
 public final class DevCommand implements Runnable {
     public static final Duration READY_WITHIN = Duration.ofSeconds(60);
 
@@ -44,7 +44,8 @@ public final class DevCommand implements Runnable {
 
     @Option(
             names = "--secure",
-            description = "Turns on TLS, makes an administrator and enforces rights. Prints the curl line that works.")
+            description =
+                    "Enable TLS, create an administrator, enforce access control, and print a sample curl command.")
     private boolean secure;
 
     private DevCommand(Terminal terminal) {
@@ -74,8 +75,9 @@ public final class DevCommand implements Runnable {
         NodeConfig config = FreePorts.forOneNode(flags.sources(defaults, terminal.environment()));
         if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded
                 && embedded.peers().size() > 1) {
-            throw new ConfigException("zookeeper.embedded.peers must be left out with dev, which is one node; use"
-                    + " parley cluster, or parley node");
+            throw new ConfigException(
+                    "parley dev runs a single node, so zookeeper.embedded.peers cannot list several servers;"
+                            + " use parley cluster or parley node instead");
         }
         var running = RunningNode.start(config, terminal);
         terminal.out().println("parley " + BuildVersion.text() + ", one node");
@@ -85,7 +87,7 @@ public final class DevCommand implements Runnable {
         if (!running.awaitReady(READY_WITHIN, RunningNode.tellAfter(terminal), terminal.err())) {
             throw running.abandoned(new CommandFailure(
                     ExitCode.UNAVAILABLE,
-                    "not ready after " + READY_WITHIN.toSeconds() + " s: "
+                    "the node is not ready after " + READY_WITHIN.toSeconds() + " s: "
                             + running.node().waitsFor() + "; see "
                             + config.logging().file()));
         }

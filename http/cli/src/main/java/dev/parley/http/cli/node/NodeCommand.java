@@ -25,9 +25,8 @@ import picocli.CommandLine.Option;
 /** {@code parley node}: one node of a cluster, as configured. */
 @Command(
         name = "node",
-        description =
-                "Runs one node of a cluster. It has an external ZooKeeper, is a member of an embedded ensemble, or"
-                        + " joins nodes that run already.")
+        description = "Runs one node of a cluster. The node can use an external ZooKeeper ensemble, run an"
+                + " embedded ZooKeeper server, or join a running cluster.")
 public final class NodeCommand implements Runnable {
     static final String END_WITH_STDIN = "--end-with-stdin";
 
@@ -46,13 +45,16 @@ public final class NodeCommand implements Runnable {
     @Option(
             names = "--join",
             paramLabel = "<url>",
-            description =
-                    "A node of a running cluster, which tells where ZooKeeper is; it has a minute to answer. Needs the"
-                            + " cluster's secret: --secret-file or PARLEY_CLUSTER_SECRET; of a cluster on this machine the"
-                            + " one in ./data/cluster is found.")
+            description = "Join the cluster of the node at this URL, which must respond within a minute."
+                    + " Requires the cluster secret in --secret-file or PARLEY_CLUSTER_SECRET. The secret"
+                    + " of a local cluster in ./data/cluster is found automatically.")
     private String join = "";
 
-    @Option(names = END_WITH_STDIN, hidden = true, description = "For a parent that wants no orphans.")
+    @Option(
+            names = END_WITH_STDIN,
+            hidden = true,
+            description =
+                    "Stop the node when standard input is closed, so that it does not outlive its parent process.")
     private boolean endWithStdin;
 
     private NodeCommand(Terminal terminal) {
@@ -129,7 +131,7 @@ public final class NodeCommand implements Runnable {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.USAGE,
-                        "--join needs the cluster's secret: give --secret-file <data of the cluster>/secret, or"
-                                + " PARLEY_CLUSTER_SECRET"));
+                        "--join requires the cluster secret; specify its file with --secret-file, or"
+                                + " set PARLEY_CLUSTER_SECRET"));
     }
 }

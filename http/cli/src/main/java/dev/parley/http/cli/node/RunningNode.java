@@ -194,7 +194,7 @@ final class RunningNode {
         try {
             closeNode();
         } catch (RuntimeException fault) {
-            new HaltOnFault().fault("a node stops in order", fault);
+            new HaltOnFault().fault("the node must shut down cleanly", fault);
         }
         stopped.complete("");
         // Nothing is left to be done, and what is durable does not depend on a tidy end.

@@ -35,11 +35,11 @@ final class SettingFlags {
                 .paramLabel("<file>")
                 .type(String.class)
                 .setter(set(value -> file = Optional.of(Path.of(value))))
-                .description("A YAML file of settings; node.example.yaml has all of them.")
+                .description("Read settings from this YAML file. See node.example.yaml for all settings.")
                 .build());
         spec.addOption(OptionSpec.builder(CommandHelp.ALL)
                 .type(boolean.class)
-                .description("Shows the flags of all settings.")
+                .description("Show this help with the flags for all settings.")
                 .build());
         for (Setting setting : Setting.values()) {
             List<String> names = new ArrayList<>();
@@ -52,7 +52,8 @@ final class SettingFlags {
                     .paramLabel("<" + setting.unit().replaceFirst("^an? ", "").replace(' ', '-') + ">")
                     .type(String.class)
                     .setter(set(value -> given.put(setting, value)))
-                    .description(setting.doc().replace("%", "%%") + (fallback.isEmpty() ? "" : " Default: " + fallback))
+                    .description(setting.doc().replace("%", "%%")
+                            + (fallback.isEmpty() ? "" : " Default: " + fallback + "."))
                     .build());
         }
     }
@@ -87,9 +88,8 @@ final class SettingFlags {
         given.keySet().stream()
                 .filter(Setting::isSecret)
                 .forEach(setting -> err.println("parley: --" + setting.key()
-                        + " shows the secret to every user of this machine; put it in a file and use --secret-file, or"
-                        + " set "
-                        + setting.environmentVariable()));
+                        + " exposes the secret to all users of this machine; use --secret-file or set "
+                        + setting.environmentVariable() + " instead"));
     }
 
     /** Defaults of the command, then file, environment and flags. */

@@ -24,13 +24,16 @@ public final class ProcessCommands {
     public static CommandLine line() {
         return CommandGroup.of(
                 "process",
-                "Starts, shows, moves and stops processes.",
+                "Manages the processes that the cluster keeps running.",
                 new ListProcesses(),
                 new Get(),
                 new ProcessLogsCommand(),
                 new Start(),
-                CommandGroup.named("stop", "Stops a process; it stays registered.", new Steer("stop")),
-                CommandGroup.named("restart", "Stops a process and starts it anew.", new Steer("restart")),
+                CommandGroup.named(
+                        "stop",
+                        "Stops a process, but keeps its specification so that it can be restarted.",
+                        new Steer("stop")),
+                CommandGroup.named("restart", "Restarts a process.", new Steer("restart")),
                 new Migrate(),
                 new Remove());
     }
@@ -45,7 +48,10 @@ public final class ProcessCommands {
                 process.path("token").asText("-"));
     }
 
-    @Command(name = "ls", aliases = "list", description = "Prints name, kind, state, node and token of each process.")
+    @Command(
+            name = "ls",
+            aliases = "list",
+            description = "Lists the processes with their kind, state, node and fencing token.")
     static final class ListProcesses extends AskingCommand {
         @Override
         public void run() {
@@ -63,9 +69,9 @@ public final class ProcessCommands {
         }
     }
 
-    @Command(name = "get", description = "Prints a process with its specification, as JSON.")
+    @Command(name = "get", description = "Prints the state and specification of a process as JSON.")
     static final class Get extends AskingCommand {
-        @Parameters(paramLabel = "<name>")
+        @Parameters(paramLabel = "<name>", description = "The name of the process.")
         String name = "";
 
         @Override
@@ -75,20 +81,32 @@ public final class ProcessCommands {
         }
     }
 
-    @Command(name = "start", description = "Starts a singleton and waits until it runs.")
+    @Command(
+            name = "start",
+            description =
+                    "Starts a singleton (a process with one instance in the cluster), and waits until it is running.")
     static final class Start extends AskingCommand {
         private static final int SHOWN_CHARS_MAX = 60;
 
-        @Option(names = "--spec", paramLabel = "<json>", description = "More of the specification, a JSON object.")
+        @Option(
+                names = "--spec",
+                paramLabel = "<json>",
+                description = "Additional fields of the process specification, as a JSON object.")
         String specification = "{}";
 
-        @Option(names = "--arguments", paramLabel = "<json>", description = "For the kind, a JSON object.")
+        @Option(
+                names = "--arguments",
+                paramLabel = "<json>",
+                description = "The arguments of the process, as a JSON object. The valid fields depend on <kind>.")
         String arguments = "{}";
 
-        @Parameters(index = "0", paramLabel = "<name>")
+        @Parameters(index = "0", paramLabel = "<name>", description = "The name of the process.")
         String name = "";
 
-        @Parameters(index = "1", paramLabel = "<kind>")
+        @Parameters(
+                index = "1",
+                paramLabel = "<kind>",
+                description = "The kind of process, such as command, cron or callback.")
         String kind = "";
 
         @Override
@@ -107,7 +125,7 @@ public final class ProcessCommands {
             if (Endpoint.readJson(text.getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode object) {
                 return object;
             }
-            throw usageError(option + " must be a JSON object, was " + Texts.shortened(text, SHOWN_CHARS_MAX));
+            throw usageError(option + " must be a JSON object, but was " + Texts.shortened(text, SHOWN_CHARS_MAX));
         }
     }
 
@@ -115,7 +133,7 @@ public final class ProcessCommands {
     static final class Steer extends AskingCommand {
         private final String wish;
 
-        @Parameters(paramLabel = "<name>")
+        @Parameters(paramLabel = "<name>", description = "The name of the process.")
         String name = "";
 
         Steer(String wish) {
@@ -134,10 +152,10 @@ public final class ProcessCommands {
                 names = "--to",
                 converter = OneLine.class,
                 paramLabel = "<node>",
-                description = "Where to; otherwise the cluster chooses.")
+                description = "Move the singleton to this node. Default: the cluster chooses a node.")
         String node = "";
 
-        @Parameters(paramLabel = "<name>")
+        @Parameters(paramLabel = "<name>", description = "The name of the process.")
         String name = "";
 
         @Override
@@ -162,9 +180,9 @@ public final class ProcessCommands {
     @Command(
             name = "rm",
             aliases = {"remove", "delete", "del"},
-            description = "Stops a process and forgets it.")
+            description = "Stops a process and deletes its specification.")
     static final class Remove extends AskingCommand {
-        @Parameters(paramLabel = "<name>")
+        @Parameters(paramLabel = "<name>", description = "The name of the process.")
         String name = "";
 
         @Override

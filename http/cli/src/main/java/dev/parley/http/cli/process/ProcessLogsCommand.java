@@ -15,23 +15,23 @@ import picocli.CommandLine.Parameters;
 public final class ProcessLogsCommand extends AskingCommand {
     @Option(
             names = {"-f", "--follow"},
-            description = "Keeps running, and prints new output as it appears.")
+            description = "Keep running, and print new output as it appears.")
     boolean follow;
 
     @Option(
             names = "--lines",
             paramLabel = "<count>",
-            description = "How many recent lines to print, 0 to 1000. Default: 100")
+            description = "The number of recent lines to print, from 0 to 1000. Default: 100.")
     int lines = 100;
 
     @Option(
             names = "--node",
             converter = OneLine.class,
             paramLabel = "<id>",
-            description = "Selects the instance on this node, if the process has several.")
+            description = "Show the output of the instance on this node, if the process has several instances.")
     String node = "";
 
-    @Parameters(converter = OneLine.class, paramLabel = "<name>")
+    @Parameters(converter = OneLine.class, paramLabel = "<name>", description = "The name of the process.")
     String name = "";
 
     @Override

@@ -54,13 +54,15 @@ final class ProofCheck {
     static Root inclusion(String key, Version.Live version, JsonNode proof) {
         Bytes content = Bytes.wrap(bytes(proof, "content"));
         Leaf leaf = leaf(content);
-        require(leaf.revision() == version.modRevision(), "the leaf is of revision " + leaf.revision());
-        require(says(leaf, key, version), "the leaf does not say that " + key + " has this value");
+        require(
+                leaf.revision() == version.modRevision(),
+                "the node sent a proof for the wrong revision, " + leaf.revision());
+        require(says(leaf, key, version), "the proof does not match the value that the node returned for " + key);
         Root root = new Root(number(proof, "of"), number(proof, "count"), hash(proof.path("root")));
         Hash hash = new Hasher().leaf(content.unsafeArray());
         require(
                 Verifier.includes(root.root(), root.count(), number(proof, "index"), hash, path(proof)),
-                "the path does not lead from the leaf to the root");
+                "the hashes in the proof do not produce the root hash");
         return root;
     }
 
@@ -73,7 +75,7 @@ final class ProofCheck {
         try {
             return LeafCodec.decode(content);
         } catch (Malformed malformed) {
-            throw notProven("the leaf is malformed: " + malformed.getMessage());
+            throw notProven("the proof's Merkle leaf is malformed: " + malformed.getMessage());
         }
     }
 
@@ -81,7 +83,7 @@ final class ProofCheck {
     static void consistency(Root earlier, Root later, JsonNode proof) {
         require(
                 Verifier.continues(earlier.root(), earlier.count(), later.root(), later.count(), path(proof)),
-                "the history was rewritten: what it is now does not go on from the root at revision "
+                "the history was rewritten: the current root hash is inconsistent with the root hash at" + " revision "
                         + earlier.revision());
     }
 
@@ -108,7 +110,7 @@ final class ProofCheck {
     }
 
     private static long number(JsonNode proof, String field) {
-        require(proof.path(field).isIntegralNumber(), "the proof has no " + field);
+        require(proof.path(field).isIntegralNumber(), "the proof lacks the numeric field " + field);
         return proof.path(field).asLong();
     }
 
@@ -119,6 +121,6 @@ final class ProofCheck {
     }
 
     private static CommandFailure notProven(String why) {
-        return new CommandFailure(ExitCode.FAILED, "not proven: " + why);
+        return new CommandFailure(ExitCode.FAILED, "verification failed: " + why);
     }
 }

@@ -19,21 +19,24 @@ import picocli.CommandLine.Parameters;
 /** {@code parley prove}: checks what a node says of a key, without believing it. */
 @Command(
         name = "prove",
-        description =
-                "Checks by hashes that a key has the value a node says. With a root that it printed earlier, also that"
-                        + " history was not rewritten since. Prints the root it holds for.")
+        description = "Verifies the value of a key with a Merkle proof, and prints the root hash. Pass that"
+                + " root hash to --since later to verify that the history has not been rewritten.")
 public final class ProveCommand extends AskingCommand {
     @Option(
             names = "--since",
             converter = OneLine.class,
             paramLabel = "<root>",
-            description = "A root this command printed; the history must go on from it.")
+            description = "Also verify that the history is consistent with this root hash from an earlier run of"
+                    + " parley prove.")
     String since = "";
 
-    @Option(names = "--revision", paramLabel = "<revision>", description = "The value at this revision.")
+    @Option(
+            names = "--revision",
+            paramLabel = "<revision>",
+            description = "Verify the value as of this revision. Default: the current revision.")
     Long revision = -1L;
 
-    @Parameters(paramLabel = "<key>")
+    @Parameters(paramLabel = "<key>", description = "The key to verify.")
     String key = "";
 
     @Override
@@ -45,7 +48,8 @@ public final class ProveCommand extends AskingCommand {
         Root root = ProofCheck.inclusion(key, version, proof);
         if (!since.isEmpty()) {
             Root earlier = Root.parse(since)
-                    .orElseThrow(() -> usageError("--since must be a root as this command prints it, was " + since));
+                    .orElseThrow(() -> usageError(
+                            "--since must be a root hash from parley prove (revision:count:hash), but was " + since));
             ProofCheck.consistency(
                     earlier,
                     root,
@@ -76,7 +80,8 @@ public final class ProveCommand extends AskingCommand {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException malformed) {
-            throw new CommandFailure(ExitCode.FAILED, "not proven: " + header + " is no number");
+            throw new CommandFailure(
+                    ExitCode.FAILED, "verification failed: the response header " + header + " is not a number");
         }
     }
 }

@@ -20,16 +20,12 @@ public final class QuotaCommands {
 
     public static CommandLine line() {
         return CommandGroup.of(
-                "quota",
-                "Limits how much may be stored under keys that begin alike.",
-                new Put(),
-                new ListQuotas(),
-                new Delete());
+                "quota", "Sets storage quotas for key prefixes.", new Put(), new ListQuotas(), new Delete());
     }
 
-    @Command(name = "put", aliases = "set", description = "Makes a quota, or changes it.")
+    @Command(name = "put", aliases = "set", description = "Creates or replaces the quota for a key prefix.")
     static final class Put extends AskingCommand {
-        @Option(names = "--keys", paramLabel = "<count>", description = "At most so many keys.")
+        @Option(names = "--keys", paramLabel = "<count>", description = "The maximum number of keys.")
         Optional<Long> keys = Optional.empty();
 
         @Option(
@@ -37,10 +33,12 @@ public final class QuotaCommands {
                 converter = OneLine.class,
                 paramLabel = "<size>",
                 description =
-                        "At most so many bytes of keys and values together: a number, or with a unit, as in 64MiB.")
+                        "The maximum total size of the keys and values, in bytes or with a unit, such" + " as 64MiB.")
         String bytes = "";
 
-        @Parameters(paramLabel = "<prefix>", description = "In quotes and with a star, as in 'orders/*'.")
+        @Parameters(
+                paramLabel = "<prefix>",
+                description = "The key prefix, followed by * and quoted for the shell, such as 'orders/*'.")
         String prefix = "";
 
         @Override
@@ -51,18 +49,19 @@ public final class QuotaCommands {
                 body.put("bytes", size());
             }
             if (body.isEmpty()) {
-                throw usageError("--keys or --bytes is missing");
+                throw usageError("specify --keys, --bytes or both");
             }
             print(put("/v1/quotas/" + Endpoint.encode(prefix), body), "quota for " + prefix);
         }
 
         private long size() {
             return Units.bytes(bytes.matches("\\d+") ? bytes + "B" : bytes)
-                    .orElseThrow(() -> usageError("--bytes must be a number or a size, such as 64MiB, was " + bytes));
+                    .orElseThrow(
+                            () -> usageError("--bytes must be a number or a size, such as 64MiB, but was " + bytes));
         }
     }
 
-    @Command(name = "list", aliases = "ls", description = "Prints each quota with what is used of it.")
+    @Command(name = "list", aliases = "ls", description = "Lists the quotas and their current usage.")
     static final class ListQuotas extends AskingCommand {
         @Override
         public void run() {
@@ -89,9 +88,9 @@ public final class QuotaCommands {
     @Command(
             name = "delete",
             aliases = {"remove", "rm", "del"},
-            description = "Deletes a quota; the keys stay.")
+            description = "Deletes a quota. The keys are not affected.")
     static final class Delete extends AskingCommand {
-        @Parameters(paramLabel = "<prefix>", description = "As in 'orders/*'.")
+        @Parameters(paramLabel = "<prefix>", description = "The key prefix of the quota, such as 'orders/*'.")
         String prefix = "";
 
         @Override

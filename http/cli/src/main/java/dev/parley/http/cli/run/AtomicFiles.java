@@ -20,7 +20,7 @@ final class AtomicFiles {
         }
         // This also refuses a cycle, and a link that the kernel does not let this user follow.
         if (!Files.isRegularFile(path) && !Files.notExists(path)) {
-            throw new FileSystemException(path.toString(), null, "the link does not lead to a regular file");
+            throw new FileSystemException(path.toString(), null, "the symbolic link does not point to a regular file");
         }
         return followLinks(path.resolveSibling(Files.readSymbolicLink(path)));
     }

@@ -34,7 +34,7 @@ final class ConfigCacheFile {
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (IOException failure) {
-            log.accept("the cache's directory cannot be created: " + FileFailure.sentence(failure));
+            log.accept("cannot create the cache directory: " + FileFailure.sentence(failure));
         }
         String name = options.application() + "@" + String.join(",", options.profiles()) + ".json";
         return new ConfigCacheFile(directory.resolve(name), log);

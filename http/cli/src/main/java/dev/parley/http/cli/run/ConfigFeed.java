@@ -86,7 +86,7 @@ final class ConfigFeed implements AutoCloseable {
 
     synchronized String outageCause() {
         return lastFailure == null
-                ? "no node answered within " + START_TIMEOUT.toSeconds() + " s"
+                ? "no node responded within " + START_TIMEOUT.toSeconds() + " s"
                 : String.valueOf(lastFailure.getMessage());
     }
 

@@ -43,7 +43,9 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
             stack = LayerStack.parse(answer.getBytes(StandardCharsets.UTF_8));
         } catch (IOException malformed) {
             // The parser's message may quote a secret.
-            throw new CommandFailure(ExitCode.FAILED, "the answer has no layers; is it a Parley node that answers?");
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the response contains no configuration layers; check that the endpoint is a Parley node");
         }
         Map<String, String> digests = new HashMap<>();
         for (ConfigLayer layer : stack.layers()) {
@@ -90,7 +92,9 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
             if (options.check().isPresent()) {
                 throw problem;
             }
-            String warning = "--reload and --ready get no variables: " + problem.sentence();
+            String warning =
+                    "the --reload and --ready commands will not receive the configuration as environment variables: "
+                            + problem.sentence();
             return new ProgramInput(digest, Map.of(), "", List.of(warning), Optional.empty());
         }
     }
@@ -101,7 +105,8 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
         Map<String, String> configured = ConfigVariables.of(merged).environment();
         configured.forEach((name, value) -> {
             if (presetVariables.contains(name)) {
-                warnings.add(name + " is already set, which wins over its value in the configuration");
+                warnings.add(
+                        name + " is already set in the environment, which overrides its value in the configuration");
             } else if (!presetVariables.contains(Spellings.variable(name))) {
                 // A preset PORT also wins over port, because some programs ignore the case of their variables.
                 ConfigVariables.requirePassable(name, value, charset);

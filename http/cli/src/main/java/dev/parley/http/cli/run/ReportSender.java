@@ -86,7 +86,8 @@ final class ReportSender {
             if (ConfigNodes.isTemporary(failure)) {
                 return false;
             }
-            log.accept("the report for " + report.prefix() + " was refused: " + failure.getMessage());
+            log.accept(
+                    "this instance's status report for " + report.prefix() + " was refused: " + failure.getMessage());
         }
         return true;
     }
@@ -113,7 +114,7 @@ final class ReportSender {
             Thread.currentThread().interrupt();
         }
         if (!unsent.isEmpty()) {
-            log.accept("no node confirmed the reports for " + String.join(", ", unsent.keySet()));
+            log.accept("no node confirmed this instance's status reports for " + String.join(", ", unsent.keySet()));
         }
         thread.interrupt();
     }

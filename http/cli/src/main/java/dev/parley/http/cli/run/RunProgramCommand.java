@@ -30,16 +30,18 @@ import picocli.CommandLine.Parameters;
 /** {@code parley run}: reads and validates the options, and hands them to {@link RunLoop}. */
 @Command(
         name = "run",
-        description = "Runs a program with its configuration, and follows changes. The program gets variables such as"
-                + " DB_POOL, or a file. A change with which it fails is rejected, which stops a roll-out, and the program"
-                + " gets its former configuration back. Exits as the program does.")
+        description = "Runs a program with its configuration, and restarts or reloads it after changes. The program"
+                + " receives the configuration as environment variables, such as DB_POOL, or as a file. If the"
+                + " program fails after a change, the command reverts to the previous configuration and rejects"
+                + " the change, which stops a roll-out. Exits with the program's exit code.")
 public final class RunProgramCommand extends BaseCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             split = ",",
             converter = OneLine.class,
             paramLabel = "<profile>",
-            description = "Active profiles, of which later ones win. Default: default")
+            description = "The active profiles, separated by commas. Later profiles override earlier ones. Default:"
+                    + " the profile named \"default\".")
     @Nullable
     List<String> profiles;
 
@@ -47,25 +49,30 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
             names = "--client",
             converter = OneLine.class,
             paramLabel = "<name,label=value>",
-            description = "Who reports, and the labels that stages select. Default: the host's name")
+            description = "The unique name of this instance, and the labels by which roll-out stages select it."
+                    + " Default: the host name.")
     String client = "";
 
     @Option(
             names = "--file",
             paramLabel = "<path>",
-            description = "Writes this file instead of variables. It ends in " + FileForm.ENDINGS + " (nginx).")
+            description = "Write the configuration to this file instead of environment variables. The extension"
+                    + " selects the format: " + FileForm.ENDINGS + " (nginx).")
     @Nullable
     Path file;
 
     @Option(
             names = "--check",
             paramLabel = "<command>",
-            description =
-                    "Must accept each configuration first. It gets the new variables, or the new file in PARLEY_FILE.")
+            description = "Validate each configuration with this shell command before using it. The command"
+                    + " receives the new variables, or the path of the new file in PARLEY_FILE.")
     @Nullable
     String check;
 
-    @Option(names = "--reload", paramLabel = "<command>", description = "Runs after a change, instead of a restart.")
+    @Option(
+            names = "--reload",
+            paramLabel = "<command>",
+            description = "After a change, run this shell command instead of restarting the program.")
     @Nullable
     String reload;
 
@@ -73,19 +80,22 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
             names = "--signal",
             converter = OneLine.class,
             paramLabel = "<name>",
-            description = "Sent after a change, instead of a restart, such as HUP. Needs --file.")
+            description = "After a change, send this signal, such as HUP, instead of restarting the program. Requires"
+                    + " --file.")
     @Nullable
     String signal;
 
     @Option(
             names = "--restart-on-removal",
-            description = "Restarts instead of reloading when a name disappears from the configuration.")
+            description =
+                    "Restart the program instead of reloading it when an entry is deleted from its configuration.")
     boolean restartOnRemoval;
 
     @Option(
             names = "--ready",
             paramLabel = "<command>",
-            description = "Tried each second after a start or reload, until it succeeds. Repeated during a roll-out.")
+            description = "Check with this shell command whether the program is ready. The check runs every second"
+                    + " after a start or reload until it succeeds, and is repeated during a roll-out.")
     @Nullable
     String ready;
 
@@ -93,51 +103,58 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
             names = "--ready-timeout",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "The time limit for --ready, and for --check and --reload. Default: 60s")
+            description = "The timeout for the --ready, --check and --reload commands. Default: 60s.")
     String readyTimeout = "60s";
 
     @Option(
             names = "--settle",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "Without --ready, how long the program must live after a start or reload. Default: 5s")
+            description = "Without --ready, consider the program ready once it has kept running this long after a"
+                    + " start or reload. Default: 5s.")
     String settle = "5s";
 
     @Option(
             names = "--splay",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "The longest random wait before a restart. Default: 5s")
+            description = "The maximum random delay before a restart, so that instances do not all restart at once."
+                    + " Default: 5s.")
     String splay = "5s";
 
     @Option(
             names = "--stop-timeout",
             converter = OneLine.class,
             paramLabel = "<duration>",
-            description = "The time between SIGTERM and SIGKILL. Default: 30s")
+            description = "How long the program has to stop after SIGTERM before it is killed. Default: 30s.")
     String stopTimeout = "30s";
 
     @Option(
             names = "--cache",
             paramLabel = "<directory>",
-            description = "Keeps the last stable configuration that worked, to start from when no node answers.")
+            description = "Cache the last stable configuration in this directory, so that the program can start while"
+                    + " the cluster is unreachable.")
     @Nullable
     Path cache;
 
-    @Option(names = "--once", description = "Follows no changes.")
+    @Option(names = "--once", description = "Read the configuration once, and ignore later changes.")
     boolean once;
 
     @Mixin
     final Endpoint endpoint = new Endpoint();
 
-    @Parameters(index = "0", converter = OneLine.class, paramLabel = "<application>")
+    @Parameters(
+            index = "0",
+            converter = OneLine.class,
+            paramLabel = "<application>",
+            description = "The application whose configuration the program receives.")
     String application = "";
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "<program>",
-            description = "With its arguments. Put -- before it.")
+            description = "The program to run, and its arguments. Put -- before the program's name.")
     List<String> program = List.of();
 
     @Override
@@ -173,15 +190,19 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
     RunOptions options() {
         require(
                 LayerNames.isApplication(application),
-                "the application must be " + LayerNames.RULE + ", was " + application);
-        require(reload == null || signal == null, "give either --reload or --signal");
-        require(signal == null || file != null, "--signal needs --file, because a signal carries no values");
+                "the application name must be " + LayerNames.RULE + ", but was " + application);
+        require(reload == null || signal == null, "--reload and --signal cannot be combined");
+        require(
+                signal == null || file != null,
+                "--signal requires --file, because a running program cannot receive new environment variables");
         require(
                 !restartOnRemoval || reload != null || signal != null,
-                "--restart-on-removal needs --reload or --signal, because every change restarts the program otherwise");
+                "--restart-on-removal requires --reload or --signal; without them, every change already"
+                        + " restarts the program");
         require(
                 cache == null || reload == null || file != null,
-                "--cache with --reload needs --file, because the program otherwise reads its configuration itself");
+                "--cache with --reload requires --file, because the program otherwise reads its"
+                        + " configuration directly from Parley");
         return new RunOptions(
                 application,
                 profiles(),
@@ -207,7 +228,7 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
                 !active.isEmpty() && active.size() <= LayerNames.PROFILES_MAX,
                 "--profile takes 1 to " + LayerNames.PROFILES_MAX + " profiles");
         for (String profile : active) {
-            require(LayerNames.isProfile(profile), "--profile must be " + LayerNames.RULE + ", was " + profile);
+            require(LayerNames.isProfile(profile), "--profile must be " + LayerNames.RULE + ", but was " + profile);
         }
         return List.copyOf(active);
     }
@@ -218,36 +239,36 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
         if (!client.isEmpty() && !first.contains("=")) {
             require(
                     ResourceNames.isName(first),
-                    "--client must begin with a name of " + LayerNames.RULE + ", was " + client);
+                    "--client must begin with a name of " + LayerNames.RULE + ", but was " + client);
             return client;
         }
         String host = HostName.read().orElse("");
-        require(ResourceNames.isName(host), "the host's name cannot serve as the client's; give one with --client");
+        require(ResourceNames.isName(host), "the host name is not a valid instance name; specify a name with --client");
         return client.isEmpty() ? host : host + "," + client;
     }
 
     private static Path file(Path file) {
-        require(FileForm.of(file).isPresent(), "--file must end in " + FileForm.ENDINGS + ", was " + file);
-        require(!Files.isDirectory(file), "--file must not be a directory, was " + file);
+        require(FileForm.of(file).isPresent(), "--file must end in " + FileForm.ENDINGS + ", but was " + file);
+        require(!Files.isDirectory(file), "--file must not be a directory, but was " + file);
         FileFailure.requireDirectoryFor(file);
         return file;
     }
 
     private static String signal(String given) {
         String name = given.toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
-        require(PosixSignals.number(name).isPresent(), "--signal must be a name such as HUP or USR1, was " + given);
+        require(PosixSignals.number(name).isPresent(), "--signal must be a name such as HUP or USR1, but was " + given);
         return name;
     }
 
     private Duration timeLimit() {
         Duration limit = duration("--ready-timeout", readyTimeout);
-        require(limit.isPositive(), "--ready-timeout must be more than 0");
+        require(limit.isPositive(), "--ready-timeout must be greater than 0");
         return limit;
     }
 
     private static Duration duration(String option, String text) {
         Optional<Duration> duration = Units.duration(text);
-        require(duration.isPresent(), option + " must be a whole number and a unit, such as 30s, was " + text);
+        require(duration.isPresent(), option + " must be a whole number with a unit, such as 30s, but was " + text);
         return duration.orElseThrow();
     }
 

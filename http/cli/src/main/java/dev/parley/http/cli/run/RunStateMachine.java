@@ -366,7 +366,7 @@ final class RunStateMachine {
         if (working == null && config.isCanary()) {
             failCanaryStart(config, reason, exit);
         } else if (isLastResort(config, step)) {
-            log("the configuration that worked before fails now: " + reason);
+            log("the last working configuration now fails too: " + reason);
             failTrial(reason);
             actions.add(exit);
         } else {
@@ -474,7 +474,7 @@ final class RunStateMachine {
     private void reportRejectedRollouts(ProgramConfig config) {
         if (rejections.reasonForConfig(config).isEmpty()) {
             String reason = rejections.reasonForRollouts(config).orElseThrow();
-            log(config + " has values of a roll-out that this instance has rejected: " + reason);
+            log(config + " contains values from a roll-out that this instance has rejected: " + reason);
             // The layers do not tell which roll-out changed them, so a report could otherwise stop an innocent one.
             if (rejections.hasAllRollouts(config)) {
                 reportLayers(config, config.stable().layers(), reason);

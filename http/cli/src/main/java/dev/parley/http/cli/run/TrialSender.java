@@ -116,7 +116,7 @@ final class TrialSender {
         }
         Map<Long, String> undelivered = new HashMap<>();
         heartbeats.forEach((rollout, heartbeat) -> {
-            log.accept("no node confirmed the last report for roll-out " + rollout);
+            log.accept("no node confirmed this instance's last status report for roll-out " + rollout);
             heartbeat.rejection().ifPresent(reason -> undelivered.put(rollout, reason));
         });
         heartbeats.clear();
@@ -199,7 +199,8 @@ final class TrialSender {
         } catch (CommandFailure failure) {
             if (!ConfigNodes.isTemporary(failure) && !isRefusalLogged) {
                 isRefusalLogged = true;
-                log.accept("the report for roll-out " + report.rollout() + " was refused: " + failure.getMessage());
+                log.accept("this instance's status report for roll-out " + report.rollout() + " was refused: "
+                        + failure.getMessage());
             }
             // Other refusals can pass, for example when an expired token is replaced.
             boolean isNotInRollout = failure.status() == 404 || failure.status() == 409;

@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 /** {@code parley events}: what has happened in the cluster and on the node that is asked. */
 @Command(
         name = "events",
-        description = "Lists recent events, such as a node that left or a process that failed. The oldest comes first.")
+        description = "Lists recent cluster events, such as node departures and process failures. The oldest event"
+                + " comes first.")
 public final class EventsCommand extends AskingCommand {
     private static final int PAGE_SIZE = 1000;
 
@@ -23,16 +24,16 @@ public final class EventsCommand extends AskingCommand {
             names = "--category",
             converter = OneLine.class,
             paramLabel = "<category>",
-            description =
-                    "Only events of one category: cluster, leadership, processes, integrity, system, hooks or queue.")
+            description = "Show only the events in this category: cluster, leadership, processes, integrity,"
+                    + " system, hooks or queue.")
     String category = "";
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Keeps running, and prints new events as they happen.")
+            description = "Keep running, and print new events as they happen.")
     boolean follow;
 
-    @Option(names = "--count", paramLabel = "<count>", description = "Exits after this many events.")
+    @Option(names = "--count", paramLabel = "<count>", description = "Exit after this many events.")
     long count = Long.MAX_VALUE;
 
     @Override

@@ -42,7 +42,7 @@ public final class TrainClientCommand extends BaseCommand implements Runnable {
         }
         for (String command : COMMANDS) {
             if (commandLine.applyAsInt(List.of(command.split(" "))) != ExitCode.OK) {
-                throw new CommandFailure(ExitCode.FAILED, "the training stopped at: parley " + command);
+                throw new CommandFailure(ExitCode.FAILED, "the training run failed at the command: parley " + command);
             }
         }
     }

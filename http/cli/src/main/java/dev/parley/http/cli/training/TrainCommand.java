@@ -37,7 +37,10 @@ import picocli.CommandLine.Parameters;
  * A short life of nodes from which the JVM learns for its cache: what a start loads, and with load also which methods are hot and how
  * they are used, so that the next node compiles them at once.
  */
-@Command(name = "train", hidden = true, description = "Starts a node, writes and reads, and stops it again.")
+@Command(
+        name = "train",
+        hidden = true,
+        description = "Runs a training workload on temporary nodes, so that later JVMs start faster.")
 public final class TrainCommand extends BaseCommand implements Runnable {
     private static final int REQUESTS = 20;
     private static final int ROUNDS = 3;
@@ -54,16 +57,16 @@ public final class TrainCommand extends BaseCommand implements Runnable {
     @Option(names = "--port", required = true)
     private int port;
 
-    @Option(names = "--load", description = "How long the nodes are kept busy. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--load", description = "How long to run the training workload. Default: ${DEFAULT-VALUE}.")
     private String load = "0s";
 
-    @Parameters(description = "A program to run against the node with TLS: the JVM that learns from train-client.")
+    @Parameters(description = "The command that runs train-client against the TLS node.")
     private List<String> client = List.of();
 
     @Override
     public void run() {
         Duration busy = Units.duration(load)
-                .orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "--load must be a duration, was " + load));
+                .orElseThrow(() -> new CommandFailure(ExitCode.USAGE, "--load must be a duration, but was " + load));
         try (var node = new TrainingNodes(data.resolve("one"), 1, port, Map.of())) {
             var endpoint = Endpoint.at(node.url());
             for (int i = 0; i < REQUESTS; i++) {
@@ -132,7 +135,7 @@ public final class TrainCommand extends BaseCommand implements Runnable {
                 }
             }
         } catch (IOException | GeneralSecurityException failure) {
-            throw new CommandFailure(ExitCode.FAILED, "no node with TLS could be trained: " + failure);
+            throw new CommandFailure(ExitCode.FAILED, "the training run with TLS failed: " + failure);
         }
     }
 
@@ -158,7 +161,8 @@ public final class TrainCommand extends BaseCommand implements Runnable {
         environment.put("PARLEY_CA_FILE", security.authority().toString());
         int exitCode = builder.start().onExit().join().exitValue();
         if (exitCode != ExitCode.OK) {
-            throw new CommandFailure(ExitCode.FAILED, "the training of commands ended with exit code " + exitCode);
+            throw new CommandFailure(
+                    ExitCode.FAILED, "the training run of the client commands exited with code " + exitCode);
         }
     }
 

@@ -75,7 +75,7 @@ final class IssuerCommandsTest {
         environment.put(AccessFile.VARIABLE, token.toString());
         Files.writeString(token, provider.sign(provider.claims("shop:orders", System.currentTimeMillis())));
         run("access show", ExitCode.OK, "you are orders.prod");
-        run("token rotate " + token, ExitCode.USAGE, "holds a JWT");
+        run("token rotate " + token, ExitCode.USAGE, "contains a JWT");
         assertEquals(0, provider.requests());
 
         // The provider stands in for a node that holds a request until the JWT has expired and been replaced.
@@ -93,7 +93,7 @@ final class IssuerCommandsTest {
     void mistakesAreExplained() {
         run(putIssuer + "/typo --group cn=ops,dc=example=root", ExitCode.OK, "could not fetch the keys of k8s");
         run("issuer list --json", ExitCode.OK, "\"cn=ops,dc=example\":[\"root\"]");
-        run(putIssuer + " --group ops", ExitCode.USAGE, "a group and a role");
+        run(putIssuer + " --group ops", ExitCode.USAGE, "the form group=role");
         run("user put job --issuer k8s", ExitCode.USAGE, "at least one --claim");
         run("user put job --issuer k8s --claim ref=a --claim ref=b", ExitCode.USAGE, "twice");
         run("app new orders", ExitCode.USAGE, "--out");

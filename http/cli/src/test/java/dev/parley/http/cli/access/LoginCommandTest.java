@@ -101,7 +101,7 @@ final class LoginCommandTest {
         run("login").assertFails(ExitCode.FAILED, "before a code was pasted");
         run("login --issuer crop").assertFails(ExitCode.USAGE, "--issuer must be one of corp");
         cluster.asRoot("DELETE", "/v1/access/issuers/corp", "");
-        run("login").assertFails(ExitCode.FAILED, "no single sign-on");
+        run("login").assertFails(ExitCode.FAILED, "single sign-on is not configured");
     }
 
     private JsonNode logIn(String endpoints) throws IOException {

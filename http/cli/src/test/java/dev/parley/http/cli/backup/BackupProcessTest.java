@@ -95,7 +95,7 @@ final class BackupProcessTest {
         String expected = client.get(port, "/v1/export?revision=" + revision).body();
         assertTrue(run(1, "backup", "--endpoint", endpoint, "--out", "a.backup")
                 .getFirst()
-                .contains("is there already"));
+                .contains("already exists"));
         stop(source);
 
         assertTrue(run(0, "verify", "a.backup")
@@ -153,7 +153,7 @@ final class BackupProcessTest {
         stop(refused);
         assertTrue(run(0, "recover", "--new-log", "--data", "data", "--above=" + RevisionFloor.MAX)
                 .getFirst()
-                .contains("is given up"));
+                .contains("is replaced by"));
 
         var second = dev(port, "data");
         assertEquals("kept", client.value(port, "a"));
@@ -177,7 +177,7 @@ final class BackupProcessTest {
         Path backup = directory.resolve("sealed.backup");
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
         assertFalse(Files.readString(backup, StandardCharsets.ISO_8859_1).contains("MANIFEST"));
-        assertTrue(run(1, "verify", "sealed.backup").getFirst().contains("give its key with --key-file"));
+        assertTrue(run(1, "verify", "sealed.backup").getFirst().contains("specify its key with --key-file"));
         assertTrue(run(1, "verify", "sealed.backup", "--key-file", "other")
                 .getFirst()
                 .startsWith("damaged: the key"));

@@ -213,10 +213,10 @@ final class ContinuousBackupTest {
             backup --follow DIR --out DIR                                     | either --out
             backup --follow DIR --stale                                       | --stale cannot
             backup --follow DIR --keep 7                                      | --keep must be a duration
-            backup --out DIR --keep 1h                                        | need --follow
+            backup --out DIR --keep 1h                                        | require --follow
             restore DIR --data DIR --to-time 2026-03-01T14:29:59              | with a zone
-            restore DIR --data DIR --to-time 2026-03-01T14:29Z --to-revision 1 | either --to-time
-            restore DIR --data DIR --to-revision 1                            | need the directory of a continuous backup
+            restore DIR --data DIR --to-time 2026-03-01T14:29Z --to-revision 1 | --to-time and --to-revision cannot be combined
+            restore DIR --data DIR --to-revision 1                            | require the directory of a continuous backup
             """)
     void aWrongCommandIsRefused(String command, String reason) {
         String output = run(

@@ -124,7 +124,7 @@ class ImportTest {
                         MovingFailure.class, () -> importing("").requireNothingToLose(new RunningEtcd(etcd, "")))
                 .getMessage();
         assertTrue(refusal.startsWith("nothing was changed"), refusal);
-        assertTrue(refusal.contains("2 in all: k3 differs, k33 is only in Parley"), refusal);
+        assertTrue(refusal.contains("(2 in total): k3 differs, k33 is only in Parley"), refusal);
         assertEquals(List.of("k3", "k33"), parley.keys());
     }
 

@@ -36,6 +36,9 @@ class CommandsPageTest {
 
                 A command that has waited two seconds for a node says on standard error what it is waiting for. It does so only if standard error is a
                 terminal, so the output that a script reads does not depend on timing.
+
+                If a node returns an [error](errors.md), the command prints the cause, whether a write took effect, and the HTTP status. The wording can
+                change, so scripts should use the exit code, or `--json`, which prints the error with its `type` and `outcome` on standard error.
                 """);
         append(new CommandTree(terminal).line(), page);
 

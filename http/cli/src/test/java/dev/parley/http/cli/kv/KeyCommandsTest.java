@@ -97,7 +97,7 @@ final class KeyCommandsTest {
         load.assertFails(ExitCode.FAILED, "line 10002: Each line must be one JSON object.");
         assertEquals("2 applied, 1 refused\n", load.outputSoFar());
         assertEquals("load/a\n1\nload/b\n2\n", printed("kv get --prefix load/"));
-        run("kv load " + directory.resolve("missing"), "").assertFails(ExitCode.FAILED, "there is no ");
+        run("kv load " + directory.resolve("missing"), "").assertFails(ExitCode.FAILED, "missing does not exist");
     }
 
     @Test
@@ -135,11 +135,11 @@ final class KeyCommandsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         ;;                       | 64 | the transaction is empty
         put a 1                  | 64 | line 1: expected a comparison
-        lease("a") = "1"         | 64 | line 1: a comparison must be of value
+        lease("a") = "1"         | 64 | line 1: the target of a comparison must be value
         mod("a") > "x"           | 64 | line 1: mod must be compared with a number
         ;put a 1;put b two words | 64 | line 3: put takes a key, a value
         ;put a "1                | 64 | line 2: a quote is not closed
-        ;put a 1;;;put b 1       | 64 | line 5: a transaction has three sections
+        ;put a 1;;;put b 1       | 64 | line 5: there are too many empty lines; a transaction has three sections
         ;get a --rev=3           | 64 | line 2: get takes a key
         {"success":[}            | 1  | 400
         """)

@@ -72,7 +72,7 @@ final class LeaseAndLockCommandsTest {
     @Test
     void aReleasedLockGoesToTheClientThatWaits() {
         String token = printed("locks acquire printer");
-        run("locks acquire printer --wait 0s").assertFails(ExitCode.FAILED, "others hold the lock printer");
+        run("locks acquire printer --wait 0s").assertFails(ExitCode.FAILED, "another client holds the lock printer");
         CommandRun next = run("locks acquire printer");
         await().atMost(CommandRun.TIMEOUT)
                 .until(() -> printed("locks show printer").contains("printer waiting - - "));
@@ -90,7 +90,8 @@ final class LeaseAndLockCommandsTest {
         printed("lock pool --limit 2 true");
         printed("locks acquire pool --limit 2");
 
-        run("lock pool --limit 2 --wait 0s true").assertFails(ExitCode.FAILED, "others hold the semaphore pool");
+        run("lock pool --limit 2 --wait 0s true")
+                .assertFails(ExitCode.FAILED, "another client holds the semaphore pool");
         run("locks acquire pool --limit 3").assertFails(ExitCode.FAILED, "409");
         assertEquals("", printed("locks show pool"));
         printed("locks release pool --semaphore " + token);
@@ -102,7 +103,8 @@ final class LeaseAndLockCommandsTest {
     void aLockCanHaveTheNameOfASubcommand(String name) {
         assertEquals(ExitCode.OK, run("lock " + name + " -- true").exitCode());
         printed("locks acquire " + name);
-        run("lock " + name + " --wait 0s -- true").assertFails(ExitCode.FAILED, "others hold the lock " + name);
+        run("lock " + name + " --wait 0s -- true")
+                .assertFails(ExitCode.FAILED, "another client holds the lock " + name);
     }
 
     @Test
@@ -139,11 +141,11 @@ final class LeaseAndLockCommandsTest {
     @CsvSource(delimiter = '|', textBlock = """
         lease                               | 64 | grant, list, show, keep-alive or revoke
         lease grant soon                    | 1  | ttl
-        kv put a 1 --keep-alive             | 64 | --keep-alive needs --ttl
-        kv put a 1 --ttl 1m --lease 1       | 64 | --ttl and --lease exclude each other
-        locks acquire a --ttl 1m --lease 1  | 64 | --ttl and --lease exclude each other
+        kv put a 1 --keep-alive             | 64 | --keep-alive requires --ttl
+        kv put a 1 --ttl 1m --lease 1       | 64 | --ttl and --lease cannot be combined
+        locks acquire a --ttl 1m --lease 1  | 64 | --ttl and --lease cannot be combined
         locks acquire a --ttl 1s            | 64 | --ttl must be from 10s to 24h
-        locks release a first               | 64 | is not a long
+        locks release a first               | 64 | is not a 64-bit integer
         election observe a/b                | 1  | 400
         """)
     void badInputIsRefusedWithItsCause(String line, int exitCode, String message) {

@@ -27,7 +27,7 @@ final class ProgramConfigParserTest {
                 Map.of("DB_POOL", "20", "HOSTS_0", "a", "HOSTS_1", "$(b)"),
                 config.input().variables());
         assertEquals(
-                List.of("HOME is already set, which wins over its value in the configuration"),
+                List.of("HOME is already set in the environment, which overrides its value in the configuration"),
                 config.input().warnings());
     }
 
@@ -160,7 +160,7 @@ final class ProgramConfigParserTest {
             })
     void anotherAnswerIsRefusedWithoutQuotingIt(String answer) {
         assertEquals(
-                "the answer has no layers; is it a Parley node that answers?",
+                "the response contains no configuration layers; check that the endpoint is a Parley node",
                 assertThrows(CommandFailure.class, () -> parser("").parse(answer))
                         .getMessage());
     }

@@ -206,7 +206,7 @@ final class RunLoopTest {
         TestRun run = runServer(nodes, application, "--client", "refused", "--cache", cache);
 
         String message = assertThrows(CommandFailure.class, run::awaitExit).getMessage();
-        assertTrue(message.startsWith(status == 401 ? "401 The request is not authenticated" : "HTTP 403"), message);
+        assertTrue(message.startsWith(status == 401 ? "The token is missing" : "HTTP 403"), message);
         assertEquals(List.of(), lines("refused"));
     }
 

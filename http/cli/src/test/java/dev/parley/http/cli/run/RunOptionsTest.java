@@ -18,17 +18,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RunOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a/b                                    | the application must be 1 to 128 letters
+        a/b                                    | the application name must be 1 to 128 letters
         a --profile ../x                       | --profile must be 1 to 128 letters
         a --profile 1,2,3,4,5,6,7,8,9          | --profile takes 1 to 8 profiles
         a --client web/1                       | --client must begin with a name
         a --file a.ini                         | --file must end in .env,
-        a --signal HUP                         | --signal needs --file
+        a --signal HUP                         | --signal requires --file
         a --file a.env --signal HOP            | --signal must be a name such as HUP
-        a --file a.env --signal HUP --reload x | give either --reload or --signal
-        a --reload x --cache c                 | --cache with --reload needs --file
-        a --settle 5                           | --settle must be a whole number and a unit
-        a --ready-timeout 0s                   | --ready-timeout must be more than 0
+        a --file a.env --signal HUP --reload x | --reload and --signal cannot be combined
+        a --reload x --cache c                 | --cache with --reload requires --file
+        a --settle 5                           | --settle must be a whole number with a unit
+        a --ready-timeout 0s                   | --ready-timeout must be greater than 0
         """)
     void wrongOptionsAreRefused(String line, String message) {
         CommandFailure failure = assertThrows(CommandFailure.class, () -> options(line));

@@ -145,7 +145,7 @@ final class EtcdProcessTest {
         etcdctl(to, "put", "a", "changed in etcd");
         assertEnds(
                 1,
-                "parley: nothing was changed, because Parley has keys that are not as in etcd, 1 in all: a differs",
+                "parley: nothing was changed, because Parley has keys that conflict with etcd (1 in total): a differs",
                 run("import", "etcd", "--from", etcd));
         var following = run("import", "etcd", "--from", etcd, "--replace", "--follow");
         ParleyProcess.await("following", () -> following.err().stream().anyMatch(line -> line.startsWith("following")));

@@ -60,13 +60,14 @@ public final class ProtectionCommands {
 
     @Command(
             name = "protect",
-            description =
-                    "Requires approvals or a roll-out for every change of a profile or prefix. Replaces its earlier protection.")
+            description = "Requires approvals or a roll-out for every change to a profile or prefix. Replaces"
+                    + " any existing protection of that profile or prefix.")
     static final class Protect extends ScopedCommand {
         @Option(
                 names = "--approvals",
                 paramLabel = "<count>",
-                description = "How many users other than the author must approve, 0 to 5. Default: 1.")
+                description =
+                        "The number of approvals required from users other than the author, from 0 to 5. Default: 1.")
         int approvals = 1;
 
         @Option(
@@ -74,8 +75,8 @@ public final class ProtectionCommands {
                 converter = OneLine.class,
                 split = ",",
                 paramLabel = "<role>",
-                description =
-                        "An approver needs one of these roles. Default: anybody who may make the change can approve.")
+                description = "Accept approvals only from users with one of these roles. Default: any user"
+                        + " who has permission to make the change.")
         List<String> approvers = new ArrayList<>();
 
         @Option(
@@ -83,17 +84,19 @@ public final class ProtectionCommands {
                 converter = OneLine.class,
                 split = ",",
                 paramLabel = "<user>",
-                description = "These users, such as a pipeline, need no approvals.")
+                description = "Let these users, such as a deployment pipeline, make changes without approval.")
         List<String> except = new ArrayList<>();
 
-        @Option(names = "--staged", description = "Requires a roll-out that begins with some of the clients.")
+        @Option(
+                names = "--staged",
+                description = "Require a roll-out whose first stage reaches only some of the instances.")
         boolean isStaged;
 
         @Option(
                 names = "--min-duration",
                 converter = OneLine.class,
                 paramLabel = "<duration>",
-                description = "With --staged, the shortest first stage. Default: ${DEFAULT-VALUE}.")
+                description = "With --staged, the minimum duration of the first stage. Default: ${DEFAULT-VALUE}.")
         String minDuration = "1m";
 
         @Override
@@ -105,7 +108,7 @@ public final class ProtectionCommands {
             if (isStaged) {
                 body.put("min_duration", minDuration);
             } else if (hasOption("--min-duration")) {
-                throw usageError("--min-duration needs --staged");
+                throw usageError("--min-duration requires --staged");
             }
             put(PROTECTIONS + scope.query(), body);
             printWithWarnings("protected " + scope.text() + ": " + rules(body));
@@ -121,7 +124,7 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "protections", description = "Lists the protections and what they require.")
+    @Command(name = "protections", description = "Lists the protected profiles and prefixes, and their rules.")
     static final class ListProtections extends AskingCommand {
         @Override
         public void run() {
@@ -140,13 +143,13 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "freeze", description = "Refuses all changes of a profile or prefix, and pauses its roll-outs.")
+    @Command(name = "freeze", description = "Blocks all changes to a profile or prefix, and pauses its roll-outs.")
     static final class Freeze extends ScopedCommand {
         @Option(
                 names = "--comment",
                 converter = FreeText.class,
                 paramLabel = "<text>",
-                description = "The reason, which is shown to users whose changes are refused.")
+                description = "The reason for the freeze, which is shown to users whose changes are refused.")
         String comment = "";
 
         @Override
@@ -157,7 +160,11 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "unfreeze", description = "Ends a freeze. Paused roll-outs stay paused until they are continued.")
+    @Command(
+            name = "unfreeze",
+            description =
+                    "Lifts the freeze on a profile or prefix. Paused roll-outs stay paused until you run parley config"
+                            + " rollout continue.")
     static final class Unfreeze extends ScopedCommand {
         @Override
         public void run() {
@@ -183,7 +190,7 @@ public final class ProtectionCommands {
         }
     }
 
-    @Command(name = "freezes", description = "Lists the freezes.")
+    @Command(name = "freezes", description = "Lists the frozen profiles and prefixes.")
     static final class ListFreezes extends AskingCommand {
         @Override
         public void run() {

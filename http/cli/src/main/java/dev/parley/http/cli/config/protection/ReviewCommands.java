@@ -33,7 +33,7 @@ public final class ReviewCommands {
 
     @Command(name = "list", aliases = "ls", description = "Lists the reviews that you may read, newest first.")
     static final class ListReviews extends AskingCommand {
-        @Option(names = "--open", description = "Lists only the reviews that are waiting for approval.")
+        @Option(names = "--open", description = "List only the reviews that are waiting for approval.")
         boolean isOpenOnly;
 
         @Override
@@ -47,9 +47,9 @@ public final class ReviewCommands {
     @Command(
             name = "show",
             aliases = "get",
-            description = "Prints a review with its stages and its old and new values.")
+            description = "Shows a review, with the old and new values and any roll-out stages.")
     static final class Show extends AskingCommand {
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the review.")
         String id = "";
 
         @Override
@@ -63,7 +63,7 @@ public final class ReviewCommands {
             name = "approve",
             description = "Approves a review. The last required approval makes the change or starts its roll-out.")
     static final class Approve extends AskingCommand {
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the review.")
         String id = "";
 
         @Override
@@ -79,10 +79,10 @@ public final class ReviewCommands {
                 names = "--comment",
                 converter = FreeText.class,
                 paramLabel = "<text>",
-                description = "The reason, which is kept with the review.")
+                description = "The reason for the rejection, which is recorded with the review.")
         String comment = "";
 
-        @Parameters(paramLabel = "<id>")
+        @Parameters(paramLabel = "<id>", description = "The id of the review.")
         String id = "";
 
         @Override

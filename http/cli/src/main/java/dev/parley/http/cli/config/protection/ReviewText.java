@@ -81,7 +81,7 @@ public final class ReviewText {
 
     private static String delivery(JsonNode review) {
         if (review.path("stages").isEmpty()) {
-            return "for all clients at once";
+            return "for all instances at once";
         }
         return "in stages "
                 + review.path("stages").valueStream().map(ReviewText::stage).collect(Collectors.joining(" "))

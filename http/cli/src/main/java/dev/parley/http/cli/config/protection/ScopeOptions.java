@@ -24,18 +24,19 @@ final class ScopeOptions {
             converter = OneLine.class,
             split = ",",
             paramLabel = "<profile>",
-            description = "These profiles of all applications, with the base layers and schemas that feed them.")
+            description = "Select these profiles in all applications, including the base layers and schemas that they"
+                    + " depend on.")
     private List<String> profiles = new ArrayList<>();
 
     @Option(
             names = "--prefix",
             paramLabel = "<prefix>",
-            description = "The paths with this prefix; \"\" is everything.")
+            description = "Select the configuration paths with this prefix. Use \"\" for the entire configuration.")
     private Optional<String> prefix = Optional.empty();
 
     String query() {
         if (profiles.isEmpty() == prefix.isEmpty()) {
-            throw new CommandFailure(ExitCode.USAGE, "give either --profile or --prefix");
+            throw new CommandFailure(ExitCode.USAGE, "specify either --profile or --prefix");
         }
         return prefix.map(text -> "?prefix=" + Endpoint.encode(text))
                 .orElseGet(() -> "?profiles=" + Endpoint.encode(String.join(",", profiles)));

@@ -75,7 +75,7 @@ public final class ChildProcess implements AutoCloseable {
         tree.killAfter(timeLeft.get());
         if (!timeLeft.get().isPositive()) {
             tree.close();
-            throw new IOException("its lock was lost before it could start");
+            throw new IOException("the lock was lost before the program could start");
         }
         return start(builder, tree, false);
     }
@@ -96,7 +96,8 @@ public final class ChildProcess implements AutoCloseable {
     private static ChildProcess inNewSession(List<String> words, Map<String, String> environment, Redirect input)
             throws IOException {
         String setsid = Executables.findTool("setsid")
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "run needs Linux, with sh and setsid"));
+                .orElseThrow(() ->
+                        new CommandFailure(ExitCode.FAILED, "parley run requires Linux, with sh and setsid installed"));
         ProcessBuilder builder = builder(List.of(setsid), words, environment).redirectInput(input);
         String mark = UUID.randomUUID().toString();
         builder.environment().put(ProcessGroup.MARK, mark);

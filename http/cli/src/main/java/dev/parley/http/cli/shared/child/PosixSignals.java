@@ -89,7 +89,7 @@ public final class PosixSignals implements AutoCloseable {
                 handle().invoke(null, registration.signal(), registration.formerHandler());
             }
         } catch (ReflectiveOperationException impossible) {
-            throw new IllegalStateException("the same call has succeeded before", impossible);
+            throw new IllegalStateException("cannot restore the previous signal handlers", impossible);
         }
     }
 

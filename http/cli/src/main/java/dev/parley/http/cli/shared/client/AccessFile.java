@@ -28,7 +28,7 @@ public final class AccessFile {
     /** @throws CommandFailure when there is something under this name */
     public static void requireNew(Path file) {
         if (Files.exists(file)) {
-            throw new CommandFailure(ExitCode.USAGE, file + " is there already; name a new file with --out");
+            throw new CommandFailure(ExitCode.USAGE, file + " already exists; specify a new file with --out");
         }
     }
 
@@ -71,7 +71,10 @@ public final class AccessFile {
             return Map.of(HEADER, "Bearer " + line);
         }
         if (!line.startsWith(BEGINNING) || !line.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            throw new CommandFailure(ExitCode.USAGE, file + " must hold one line: " + BEGINNING + "parley_…, or a JWT");
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    file + " is not a valid token file; it must contain one line with either \"" + BEGINNING
+                            + "parley_…\" or a JWT");
         }
         return Map.of(HEADER, line.substring(HEADER.length() + 2));
     }

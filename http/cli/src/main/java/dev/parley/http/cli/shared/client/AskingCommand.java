@@ -75,7 +75,7 @@ public abstract class AskingCommand extends PrintingCommand {
     public final void follow(String path, long from, long count, String... columns) {
         Listing changes = Listing.lines(JsonNode::toString, columns);
         long left = count;
-        try (var notice = WaitNotice.start(terminal, "changes; Ctrl-C stops watching");
+        try (var notice = WaitNotice.start(terminal, "changes; press Ctrl-C to stop watching");
                 var feed = new ChangeFeed(endpoint.failover(terminal), path + "&prev")) {
             feed.open(Math.max(from, 0), RequestTimeouts.onePass(NodeRequest.ANSWERS_WITHIN));
             while (left > 0) {
@@ -103,7 +103,7 @@ public abstract class AskingCommand extends PrintingCommand {
 
     protected final void requireCount(String flag, long count) {
         if (count < 1) {
-            throw usageError(flag + " must be 1 or more, was " + count);
+            throw usageError(flag + " must be 1 or more, but was " + count);
         }
     }
 
@@ -133,7 +133,8 @@ public abstract class AskingCommand extends PrintingCommand {
         @Option(
                 names = "--if-revision",
                 paramLabel = "<revision>",
-                description = "Only if it was last changed by this revision; 0: only if there is none.")
+                description = "Make the change only if the entry was last modified at this revision. Use 0 to require"
+                        + " that the entry does not exist.")
         Long revision = NOT_GIVEN;
 
         public void addTo(Map<String, String> headers) {

@@ -23,7 +23,7 @@ public final class ChangeOptions {
 
     @Option(
             names = "--review",
-            description = "Asks for approval instead of making the change, and prints the id of the review.")
+            description = "Request approval instead of making the change, and print the id of the review.")
     private boolean isReview;
 
     @Mixin
@@ -39,7 +39,7 @@ public final class ChangeOptions {
 
     public boolean isReview() {
         if (isReview && emergency.isGiven()) {
-            throw new CommandFailure(ExitCode.USAGE, "--review and --emergency exclude each other");
+            throw new CommandFailure(ExitCode.USAGE, "--review and --emergency cannot be combined");
         }
         return isReview;
     }
@@ -71,7 +71,7 @@ public final class ChangeOptions {
             return Endpoint.JSON.createObjectNode().put("path", path).set("value", json);
         } catch (IOException malformed) {
             throw new CommandFailure(
-                    ExitCode.FAILED, "the value must be JSON, in which a text has quotes; nothing was changed");
+                    ExitCode.FAILED, "the value must be JSON, so a string needs double quotes; nothing was changed");
         }
     }
 

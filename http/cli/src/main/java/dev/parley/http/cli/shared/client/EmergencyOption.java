@@ -11,7 +11,8 @@ public final class EmergencyOption {
             names = "--emergency",
             converter = FreeText.class,
             paramLabel = "<reason>",
-            description = "Overrides protections and freezes. Needs the permission manage config, and raises an event.")
+            description = "Bypass protections and freezes for this reason. Requires the \"manage config\" permission,"
+                    + " and raises an event.")
     private String reason = "";
 
     boolean isGiven() {
@@ -38,8 +39,8 @@ public final class EmergencyOption {
     static CommandFailure explained(CommandFailure failure) {
         return switch (failure.type()) {
             case "frozen", "needs-review", "needs-rollout" ->
-                failure.withAdvice(
-                        "In an emergency, a user with the permission manage config can add --emergency <reason>.");
+                failure.withAdvice("In an emergency, a user with the \"manage config\" permission can add"
+                        + " --emergency <reason>.");
             default -> failure;
         };
     }

@@ -45,8 +45,8 @@ public final class Endpoint implements SharedJson {
     @Option(
             names = "--endpoint",
             paramLabel = "<url>",
-            description = "A node, also as host:port, or several with commas, of which the first that serves is asked;"
-                    + " else PARLEY_ENDPOINT, else " + NodeUrl.DEFAULT + ".")
+            description = "The URL or host:port of a node, or a comma-separated list for failover. Default:"
+                    + " PARLEY_ENDPOINT if set, otherwise " + NodeUrl.DEFAULT + ".")
     private String url = "";
 
     private String usualUrls = NodeUrl.DEFAULT;
@@ -126,7 +126,7 @@ public final class Endpoint implements SharedJson {
         try {
             return SSLContext.getDefault();
         } catch (GeneralSecurityException none) {
-            throw new IllegalStateException("every Java runtime has a default context", none);
+            throw new IllegalStateException("the Java runtime has no default TLS context", none);
         }
     }
 
@@ -142,7 +142,8 @@ public final class Endpoint implements SharedJson {
                 .map(String::strip)
                 .map(one -> NodeUrl.parse(one)
                         .orElseThrow(() -> new CommandFailure(
-                                ExitCode.USAGE, flag + " must be a URL such as " + NodeUrl.DEFAULT + ", was " + urls)))
+                                ExitCode.USAGE,
+                                flag + " must be a URL such as " + NodeUrl.DEFAULT + ", but was " + urls)))
                 .toList();
     }
 
@@ -186,7 +187,7 @@ public final class Endpoint implements SharedJson {
                             .filter(logins -> !logins.headers(nodes).isEmpty())
                             .isPresent();
             throw loginEnded
-                    ? failure.withMessage("401 Your sign-in has expired or was revoked; run parley login")
+                    ? failure.withMessage("Your sign-in has expired or was revoked; run parley login. (HTTP 401)")
                     : failure;
         }
     }
@@ -286,13 +287,11 @@ public final class Endpoint implements SharedJson {
         int exitCode = status == 503 || status == 504 ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
         JsonNode body = status == 401 && refusal.body().length == 0 ? unauthenticated() : readJson(refusal.body());
         if (!(body instanceof ObjectNode problem)) {
-            return new CommandFailure(exitCode, "HTTP " + status);
+            return new CommandFailure(
+                    exitCode,
+                    "HTTP " + status + "; the response has no error details, so it may have come from a proxy");
         }
-        String title = problem.path("title").asText("HTTP " + status);
-        String detail = problem.path("detail").asText("");
-        String outcome = problem.has("outcome") ? " (" + problem.get("outcome").asText() + ")" : "";
-        return new CommandFailure(
-                exitCode, status + " " + title + (detail.isEmpty() ? "" : ": " + detail) + outcome, problem);
+        return new CommandFailure(exitCode, FailureMessages.describe(status, problem), problem);
     }
 
     /** Stands in for the body of a 401, which {@link java.net.HttpURLConnection} discards if the request had a body. */

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.shared.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -7,13 +8,38 @@ import java.util.Optional;
 
 /** Turns a failed request into the message and the exit code of a command. */
 public final class FailureMessages {
-    static final String UNKNOWN_OUTCOME = "; whether the command took effect is unknown";
+    static final String UNKNOWN_OUTCOME = "; the request may or may not have taken effect";
 
     private FailureMessages() {}
 
     /** What went wrong at each node, for a warning. */
     public static String causes(RequestFailure failure) {
         return String.valueOf(failure.getMessage()).replace(UrlExchange.START_HINT, "");
+    }
+
+    /** Describes a node's problem document: the cause, whether a write took effect, and the HTTP status. */
+    static String describe(int status, JsonNode problem) {
+        // A command may have sent other writes before, so the outcome is stated only for this request.
+        String outcome =
+                switch (problem.path("outcome").asText()) {
+                    case "not-applied" -> " This request changed nothing.";
+                    case "unknown" -> " This request may or may not have taken effect.";
+                    default -> "";
+                };
+        String cause = cause(problem);
+        boolean isPunctuated = cause.endsWith(".") || cause.endsWith("?");
+        return cause + (isPunctuated ? "" : ".") + outcome + " (HTTP " + status + ")";
+    }
+
+    /** A detail that is a full sentence makes the title redundant. Other details, such as a validator's, need the title. */
+    private static String cause(JsonNode problem) {
+        String title = problem.path("title").asText("The request failed");
+        String detail = problem.path("detail").asText("").strip();
+        if (detail.isEmpty()) {
+            return title;
+        }
+        boolean isSentence = Character.isUpperCase(detail.charAt(0)) && detail.endsWith(".");
+        return isSentence ? detail : title + ": " + detail;
     }
 
     public static CommandFailure of(RequestFailure failure) {

@@ -28,7 +28,8 @@ public record NodeAnswer(HttpHeaders headers, byte[] body) {
         try {
             return Endpoint.JSON.readTree(body);
         } catch (IOException malformed) {
-            throw new CommandFailure(ExitCode.FAILED, "the answer is not JSON; is it a Parley node that answers?");
+            throw new CommandFailure(
+                    ExitCode.FAILED, "the response is not JSON; check that the endpoint is a Parley node");
         }
     }
 }

@@ -18,31 +18,36 @@ public final class RolloutOptions {
     @Option(
             names = "--stage",
             converter = OneLine.class,
-            paramLabel = "<who:time>",
-            description = "Who gets it and for how long before the next stage, such as 5%%:10m, zone=a:30m or"
-                    + " 50%%,zone=b:1h. Once for each stage.")
+            paramLabel = "<instances:time>",
+            description = "Add a roll-out stage, with the instances that get the change (a percentage, labels or"
+                    + " both) and the stage's duration, such as 5%%:10m, zone=a:30m or 50%%,zone=b:1h. Repeat the"
+                    + " flag for each stage.")
     private List<String> stages = new ArrayList<>();
 
     @Option(
             names = "--rejected",
             converter = OneLine.class,
-            paramLabel = "<clients>",
-            description = "So many clients that reject it take it back: a number or a percentage.")
+            paramLabel = "<threshold>",
+            description = "Stop and revert the roll-out when this number or percentage of instances has rejected the"
+                    + " change. Default: 1.")
     private String rejected = "1";
 
     @Option(
             names = "--silent",
             converter = OneLine.class,
-            paramLabel = "<clients>",
-            description = "The same for clients that read it and report nothing; 0: never. Default: ${DEFAULT-VALUE}.")
+            paramLabel = "<threshold>",
+            description = "Stop and revert the roll-out if, at the end of a stage, this number or percentage of"
+                    + " instances has read the change without reporting a result. Use 0 to disable this check."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String silent;
 
     @Option(
             names = "--healthy",
             converter = FreeText.class,
             paramLabel = "<query>",
-            description = "A Prometheus query whose samples must all be 1. Three 0s in a row stop the roll-out, and"
-                    + " any other result pauses it at the end of a stage.")
+            description = "Monitor the roll-out with this Prometheus query, whose samples must all be 1. Three"
+                    + " results of 0 in a row stop the roll-out. Any other failure pauses the roll-out at the end"
+                    + " of a stage.")
     private Optional<String> healthy = Optional.empty();
 
     @Spec(Spec.Target.MIXEE)
@@ -64,10 +69,10 @@ public final class RolloutOptions {
         if (stages.isEmpty()) {
             ParseResult given = command.commandLine().getParseResult();
             if (given.hasMatchedOption("--rejected") || given.hasMatchedOption("--silent")) {
-                throw new ParameterException(command.commandLine(), "--rejected and --silent need --stage");
+                throw new ParameterException(command.commandLine(), "--rejected and --silent require --stage");
             }
             if (healthy.isPresent()) {
-                throw new ParameterException(command.commandLine(), "--healthy needs --stage");
+                throw new ParameterException(command.commandLine(), "--healthy requires --stage");
             }
             return Optional.empty();
         }
@@ -83,7 +88,8 @@ public final class RolloutOptions {
         int colon = text.lastIndexOf(':');
         if (colon < 1) {
             throw new ParameterException(
-                    command.commandLine(), "--stage must be who and for how long, such as 5%:10m, was " + text);
+                    command.commandLine(),
+                    "--stage must have the form instances:duration, such as 5%:10m or zone=a:30m, but was " + text);
         }
         ObjectNode stage = Endpoint.JSON.createObjectNode().put("for", text.substring(colon + 1));
         List<String> labels = new ArrayList<>();

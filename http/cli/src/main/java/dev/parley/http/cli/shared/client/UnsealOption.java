@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 
 /** The option {@code --unseal} of the commands that write configuration values. */
 public final class UnsealOption {
-    @Option(names = "--unseal", description = "Allows plain text to replace a secret.")
+    @Option(names = "--unseal", description = "Allow a plain-text value to replace a secret.")
     boolean isGiven;
 
     /**
@@ -22,7 +22,7 @@ public final class UnsealOption {
                 throw failure;
             }
             if (!isGiven) {
-                throw explained(failure, "insist with --unseal");
+                throw explained(failure, "use --unseal to store it as plain text");
             }
             return request.apply(url + (url.contains("?") ? "&" : "?") + "unseal=true");
         }

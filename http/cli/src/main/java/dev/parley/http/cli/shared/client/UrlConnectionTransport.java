@@ -56,7 +56,7 @@ record UrlConnectionTransport(
             }
             return new UrlExchange(url, request, connection, isProbe ? subject -> WaitNotice.none() : notices);
         } catch (IllegalArgumentException lineEnd) {
-            throw new CommandFailure(ExitCode.USAGE, "an author and a content type must be a single line");
+            throw new CommandFailure(ExitCode.USAGE, "the author and the content type must not contain line breaks");
         } catch (IOException unusable) {
             throw new CommandFailure(ExitCode.UNAVAILABLE, UrlExchange.describeUnreachable(url, unusable));
         }

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLException;
 
 /** One request on an {@link HttpURLConnection}, and the words in which the command line reports its failure. */
 public final class UrlExchange implements NodeTransport.Exchange {
-    static final String START_HINT = "; start one with parley dev, or name one with --endpoint";
+    static final String START_HINT = "; start one with parley dev, or specify another address with --endpoint";
 
     private final NodeUrl node;
     private final ClientRequest request;
@@ -47,7 +47,7 @@ public final class UrlExchange implements NodeTransport.Exchange {
             notice.close();
             if (!beginSending()) {
                 connection.disconnect();
-                throw new IOException("the request was abandoned before it had a connection");
+                throw new IOException("the request was cancelled before a connection was established");
             }
             notice = notices.apply(node + " to respond to " + request.method() + " "
                     + request.target().split("\\?", 2)[0]);
@@ -120,11 +120,12 @@ public final class UrlExchange implements NodeTransport.Exchange {
             return describeUnreachable(node, failure);
         }
         if (status < 0) {
-            return "what answers at " + node + " does not speak HTTP" + tlsHint(node);
+            return "the server at " + node + " does not speak HTTP" + tlsHint(node);
         }
         return failure instanceof SocketTimeoutException
-                ? node + " did not answer in time"
-                : "the connection to " + node + " ended before the answer did" + (status == 0 ? tlsHint(node) : "");
+                ? node + " did not respond in time"
+                : "the connection to " + node + " was closed before the response was complete"
+                        + (status == 0 ? tlsHint(node) : "");
     }
 
     /** A node that requires TLS closes a plain connection without a response. */
@@ -137,18 +138,18 @@ public final class UrlExchange implements NodeTransport.Exchange {
     public static String describeUnreachable(NodeUrl node, IOException unreachable) {
         return switch (unreachable) {
             case UnknownHostException unknown ->
-                "no host is known by the name in " + node + "; name a node with --endpoint";
+                "cannot resolve the host name in " + node + "; check --endpoint or PARLEY_ENDPOINT";
             case SSLException noTls ->
-                "no TLS connection to " + node + " (" + noTls.getMessage()
-                        + "); PARLEY_CA_FILE names the authority of its"
-                        + " certificate, and a node without one speaks plain http://";
+                "cannot establish a TLS connection to " + node + " (" + noTls.getMessage()
+                        + "); set PARLEY_CA_FILE to the cluster's CA certificate, or use http:// if the node does"
+                        + " not use TLS";
             case SocketTimeoutException timeout
             when node.isTls() && !isThrownIn(timeout, "doConnect") ->
-                "no TLS connection to " + node + " (the handshake timed out); the node"
-                        + " may be overloaded, paused or unreachable";
+                "cannot establish a TLS connection to " + node
+                        + " (the handshake timed out); the node may be overloaded, paused or unreachable";
             case SocketException broken
             when node.isTls() && isThrownIn(broken, "startHandshake") ->
-                "no TLS connection to " + node
+                "cannot establish a TLS connection to " + node
                         + " (the connection was closed during the handshake); check the node's log";
             default -> "no node answers at " + node + START_HINT;
         };

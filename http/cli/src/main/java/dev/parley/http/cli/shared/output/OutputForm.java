@@ -31,21 +31,21 @@ public final class OutputForm {
     @Option(
             names = {"-o", "--output"},
             order = 1,
-            paramLabel = "<form>",
+            paramLabel = "<format>",
             completionCandidates = Names.class,
-            description = "table or json; errors are JSON then, too.")
+            description = "The output format: table or json. With json, errors are also printed as JSON.")
     void choose(String given) {
         String form = given.strip().toLowerCase(Locale.ROOT);
         if (!form.equals(TABLE) && !form.equals(JSON)) {
-            throw new ParameterException(command.commandLine(), "--output must be table or json, was " + given);
+            throw new ParameterException(command.commandLine(), "--output must be table or json, but was " + given);
         }
         if (!chosen.isEmpty() && !chosen.equals(form)) {
-            throw new ParameterException(command.commandLine(), "--json and --output table exclude each other");
+            throw new ParameterException(command.commandLine(), "--json and --output table cannot be combined");
         }
         chosen = form;
     }
 
-    @Option(names = "--json", order = 2, description = "The same as --output json.")
+    @Option(names = "--json", order = 2, description = "Shorthand for --output json.")
     void json(boolean given) {
         if (given) {
             choose(JSON);

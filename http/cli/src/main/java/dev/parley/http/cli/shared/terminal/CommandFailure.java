@@ -50,7 +50,7 @@ public final class CommandFailure extends RuntimeException {
 
     /** The same failure, for a file that the user has named in an environment variable. */
     public CommandFailure fromVariable(String variable) {
-        return new CommandFailure(exitCode, getMessage() + " (named by " + variable + ")");
+        return new CommandFailure(exitCode, getMessage() + " (set in " + variable + ")");
     }
 
     /** What a command with {@code --json} prints. */

@@ -33,6 +33,6 @@ public final class CommandGroup extends BaseCommand implements Runnable {
                 .toList();
         String allButLast = String.join(", ", names.subList(0, names.size() - 1));
         throw usageError(
-                "a command is missing: " + (allButLast.isEmpty() ? "" : allButLast + " or ") + names.getLast());
+                "missing subcommand; expected " + (allButLast.isEmpty() ? "" : allButLast + " or ") + names.getLast());
     }
 }

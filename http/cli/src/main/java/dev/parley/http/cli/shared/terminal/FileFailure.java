@@ -24,9 +24,9 @@ public final class FileFailure {
 
     public static String sentence(IOException failure) {
         return switch (failure) {
-            case NoSuchFileException missing -> "there is no " + missing.getFile();
-            case AccessDeniedException denied -> "this user may not use " + denied.getFile();
-            case FileAlreadyExistsException there -> there.getFile() + " is there already";
+            case NoSuchFileException missing -> missing.getFile() + " does not exist";
+            case AccessDeniedException denied -> "cannot access " + denied.getFile() + ": permission denied";
+            case FileAlreadyExistsException there -> there.getFile() + " already exists";
             case FileSystemException other -> other.getFile() + ": " + other.getReason();
             default -> String.valueOf(failure.getMessage());
         };
@@ -36,7 +36,7 @@ public final class FileFailure {
     public static void requireDirectoryFor(Path file) {
         Path directory = file.toAbsolutePath().getParent();
         if (directory != null && !java.nio.file.Files.isDirectory(directory)) {
-            throw new CommandFailure(ExitCode.FAILED, "there is no directory " + file.getParent());
+            throw new CommandFailure(ExitCode.FAILED, "the directory " + file.getParent() + " does not exist");
         }
     }
 }

@@ -35,7 +35,7 @@ public final class GivenOptions {
 
     private static Optional<String> problem(ArgSpec argument, String given) {
         if (REVISIONS.contains(argument.paramLabel()) && given.startsWith("-")) {
-            return Optional.of(name(argument) + " must be 0 or more, was " + given);
+            return Optional.of(name(argument) + " must be 0 or more, but was " + given);
         }
         Class<?> type = argument.typeInfo().getType();
         boolean isText = type == String.class || type == Path.class;
@@ -43,7 +43,7 @@ public final class GivenOptions {
                         && isText
                         && given.isEmpty()
                         && !MAY_BE_EMPTY.contains(option.longestName())
-                ? Optional.of(option.longestName() + " must not be empty; leave it out if nothing is meant")
+                ? Optional.of(option.longestName() + " must not be empty; specify a value or omit the flag")
                 : Optional.empty();
     }
 

@@ -14,8 +14,8 @@ public final class KeyFile {
     @Option(
             names = "--key-file",
             paramLabel = "<file>",
-            description =
-                    "Has the key of an encrypted backup: 32 random bytes, as openssl rand -base64 32 prints them.")
+            description = "Encrypt or decrypt the backup with the key in this file. To generate a key, run:"
+                    + " openssl rand -base64 32")
     private String file = "";
 
     /** Empty when the flag is not given. @throws StartFailure when there is no key in the file */
@@ -26,8 +26,8 @@ public final class KeyFile {
         try {
             return Optional.of(ArchiveKey.parse(Files.readAllBytes(Path.of(file)))
                     .orElseThrow(() -> new StartFailure("the key in " + file
-                            + " must be 32 random bytes, in base64 or hexadecimal digits; make one with: openssl rand"
-                            + " -base64 32")));
+                            + " must be 32 random bytes in base64 or hexadecimal; to generate a key, run: openssl"
+                            + " rand -base64 32")));
         } catch (IOException unreadable) {
             throw new StartFailure("the key file " + file + " cannot be read (" + unreadable + ")", unreadable);
         }
@@ -39,10 +39,10 @@ public final class KeyFile {
         boolean isSealed =
                 Files.isRegularFile(archive) && ArchiveFile.plain(archive).isSealed();
         if (isSealed && key.isEmpty()) {
-            throw new StartFailure(archive + " is encrypted; give its key with --key-file");
+            throw new StartFailure(archive + " is encrypted; specify its key with --key-file");
         }
         if (!isSealed && key.isPresent()) {
-            throw new StartFailure(archive + " is not encrypted; leave out --key-file");
+            throw new StartFailure(archive + " is not encrypted; omit --key-file");
         }
         return new ArchiveFile(archive, key);
     }

@@ -13,7 +13,7 @@ public final class OneLine implements ITypeConverter<String> {
     public String convert(String given) {
         String line = trimmed(given);
         if (line.chars().anyMatch(Character::isISOControl)) {
-            throw new TypeConversionException("it must be one line without control characters");
+            throw new TypeConversionException("the value must be one line without control characters");
         }
         return line;
     }

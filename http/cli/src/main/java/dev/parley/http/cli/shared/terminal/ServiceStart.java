@@ -19,11 +19,11 @@ public final class ServiceStart {
                     .start()
                     .waitFor();
             if (code != 0) {
-                err.println(
-                        "parley: systemd was not told that the node has started: systemd-notify ended with " + code);
+                err.println("parley: cannot notify systemd that the node has started: systemd-notify exited"
+                        + " with code " + code);
             }
         } catch (IOException missing) {
-            err.println("parley: systemd was not told that the node has started: " + missing.getMessage());
+            err.println("parley: cannot notify systemd that the node has started: " + missing.getMessage());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

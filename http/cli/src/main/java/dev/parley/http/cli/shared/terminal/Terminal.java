@@ -82,7 +82,7 @@ public record Terminal(
     /** All of standard input, which is {@code what}. Somebody at a terminal is told that it is waited for. */
     public byte[] readAll(String what) {
         if (inKind == StreamKind.TERMINAL) {
-            err.println("reading " + what + " from here; Ctrl-D ends it");
+            err.println("reading " + what + " from standard input; press Ctrl-D to finish");
         }
         try {
             return in.readAllBytes();

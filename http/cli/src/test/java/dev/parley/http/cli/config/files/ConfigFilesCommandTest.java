@@ -408,13 +408,13 @@ final class ConfigFilesCommandTest {
         write("a.yml", "k: 2");
         write("b.yml", "k: [");
         failsWithoutAChange(64, "b.yml, line 1", "apply", all);
-        failsWithoutAChange(64, "there is no ", "apply", file, all + "/missing.yml");
+        failsWithoutAChange(64, "missing.yml does not exist", "apply", file, all + "/missing.yml");
         failsWithoutAChange(64, "--to takes exactly one file", "apply", all, "--to", "x/");
         failsWithoutAChange(64, "--prune needs a prefix", "apply", file, "--to", "/", "--prune");
         failsWithoutAChange(64, "--prune needs a prefix", "apply", file, "--to", "", "--prune");
         failsWithoutAChange(64, "a profile must be", "apply", file, "--profiles", "a/b");
-        failsWithoutAChange(64, "need --stage", "apply", file, "--silent", "1");
-        failsWithoutAChange(64, "--stage must be", "apply", file, "--stage", "5%");
+        failsWithoutAChange(64, "require --stage", "apply", file, "--silent", "1");
+        failsWithoutAChange(64, "--stage must have the form", "apply", file, "--stage", "5%");
         failsWithoutAChange(64, "c.env: the path", "apply", write("c.env", "K".repeat(1_024) + "=1"));
         failsWithoutAChange(64, "comes from c.env", "apply", write("c.env", "K=" + "v".repeat(1_000_000)));
         failsWithoutAChange(64, "c.env: at least 10001 changes", "apply", write("c.env", variables(10_001)));

@@ -131,7 +131,7 @@ final class ProtectionCommandsTest {
     @Test
     void mistakesAreRefusedOrWarnedOf() {
         node.run("admin", "config protect").assertFails(ExitCode.USAGE, "either --profile or --prefix");
-        node.run("admin", "config set a 1 --review --emergency x").assertFails(ExitCode.USAGE, "exclude each other");
+        node.run("admin", "config set a 1 --review --emergency x").assertFails(ExitCode.USAGE, "cannot be combined");
         node.run("admin", "config set a 1}2 --review").assertFails(ExitCode.FAILED, "must be JSON");
         node.run("admin", "config delete orders/prod/po --review").assertFails(ExitCode.FAILED, "nothing to delete");
         node.run("admin", "config rollout start a hello --stage 5%:1h").assertFails(ExitCode.FAILED, "must be JSON");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With several nodes a command works while one of them serves, and nothing is written twice. */
@@ -107,12 +108,25 @@ final class NodeRequestTest {
         HttpServer refusing = server(401, "{}");
         try {
             assertEquals(ExitCode.FAILED, run(address(refusing), "members", "promote", "n2"));
-            assertTrue(err.toString().startsWith("parley: 401 The request is not authenticated: "), err.toString());
+            assertTrue(err.toString().startsWith("parley: The token is missing, "), err.toString());
             assertTrue(err.toString().contains("Set PARLEY_ACCESS_FILE"), err.toString());
             assertEquals(List.of("POST 401"), asked);
         } finally {
             refusing.stop(0);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        404 | {"title":"Not found","detail":"There is no key k."} | There is no key k. (HTTP 404)
+        409 | {"title":"Frozen","outcome":"not-applied"}          | Frozen. This request changed nothing. (HTTP 409)
+        504 | {"title":"Late","outcome":"unknown"}                | Late. This request may or may not have taken effect. (HTTP 504)
+        422 | {"title":"Rejected","detail":"pool: too large"}     | Rejected: pool: too large. (HTTP 422)
+        503 | {}                                                  | The request failed. (HTTP 503)
+        """)
+    void aProblemIsPrintedAsSentencesWithItsOutcome(int status, String problem, String message) {
+        var refusal = new NodeRequest.Refusal(status, problem.getBytes(StandardCharsets.UTF_8));
+        assertEquals(message, Endpoint.refused(refusal).getMessage());
     }
 
     @Test
@@ -132,7 +146,7 @@ final class NodeRequestTest {
     void aMissingFileIsReportedWithItsVariable(String variable) {
         var environment = Map.of(Endpoint.VARIABLE, address(right), variable, "tls//missing");
         new CommandRun(environment, "kv get k", new byte[0])
-                .assertFails(ExitCode.FAILED, "there is no tls/missing (named by " + variable + ")");
+                .assertFails(ExitCode.FAILED, "tls/missing does not exist (set in " + variable + ")");
     }
 
     @Test
@@ -157,7 +171,7 @@ final class NodeRequestTest {
             assertEquals("GET 200", asked.getLast());
             assertEquals(ExitCode.UNAVAILABLE, run(address(broken) + "," + address(right), "members", "promote", "n2"));
             assertEquals(List.of("POST 0"), asked);
-            assertTrue(err.toString().endsWith("; whether the command took effect is unknown\n"), err.toString());
+            assertTrue(err.toString().endsWith("; the request may or may not have taken effect\n"), err.toString());
         } finally {
             starting.stop(0);
             broken.stop(0);
@@ -219,7 +233,10 @@ final class NodeRequestTest {
                 var failure =
                         assertThrows(CommandFailure.class, () -> request.send(NodeAnswer::read, Endpoint::refused));
                 String message = String.valueOf(failure.getMessage());
-                assertTrue(message.startsWith("no TLS connection to " + node + " (the handshake timed out)"), message);
+                assertTrue(
+                        message.startsWith(
+                                "cannot establish a TLS connection to " + node + " (the handshake timed out)"),
+                        message);
             });
         }
     }
@@ -228,7 +245,7 @@ final class NodeRequestTest {
     void aNameThatNobodyKnowsIsNotANodeThatIsDown() {
         var node = NodeUrl.parse("node.example:7070").orElseThrow();
         assertEquals(
-                "no host is known by the name in http://node.example:7070; name a node with --endpoint",
+                "cannot resolve the host name in http://node.example:7070; check --endpoint or PARLEY_ENDPOINT",
                 UrlExchange.describeUnreachable(node, new UnknownHostException("node.example")));
     }
 }

@@ -132,8 +132,8 @@ final class SilentEndpointTest {
             read.assertFails(ExitCode.UNAVAILABLE, node);
             write.assertFails(ExitCode.UNAVAILABLE, node);
         }
-        write.assertFails(ExitCode.UNAVAILABLE, "whether the command took effect is unknown");
-        assertFalse(read.errors().contains("unknown"), read::errors);
+        write.assertFails(ExitCode.UNAVAILABLE, "the request may or may not have taken effect");
+        assertFalse(read.errors().contains("taken effect"), read::errors);
     }
 
     @Test
@@ -205,7 +205,7 @@ final class SilentEndpointTest {
                 eventually(() -> service.errors().contains("is registered again"));
                 assertEquals("mine", direct("kv get " + key));
             } else {
-                service.assertFails(ExitCode.FAILED, "is not registered again");
+                service.assertFails(ExitCode.FAILED, "was not registered again");
             }
         }
     }

@@ -146,8 +146,8 @@ final class OutputFormTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        status --output yaml         | --output must be table or json, was yaml
-        status --json -o table       | --json and --output table exclude each other
+        status --output yaml         | --output must be table or json, but was yaml
+        status --json -o table       | --json and --output table cannot be combined
         """)
     void anotherFormIsRefusedWithTheChoices(String line, String sentence) {
         assertEquals(ExitCode.USAGE, run(StreamKind.OTHER, Map.of(), line));
