@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.parley.http.cli.Main;
 import dev.parley.http.message.Request;
 import java.util.Arrays;
 import java.util.List;
@@ -20,12 +21,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Holds the arrows between modules and packages that docs/ARCHITECTURE.md draws. */
 class ArchitectureTest {
     private static final String STORE = "dev.parley.store..";
     private static final String COORDINATION = "dev.parley.coordination..";
     private static final String HTTP = "dev.parley.http..";
+    private static final String CLI = "dev.parley.http.cli";
     private static final String CLIENT = "dev.parley.client..";
     private static final String[] PURE = {
         "dev.parley.store.data..",
@@ -194,6 +197,46 @@ class ArchitectureTest {
     @Test
     void onlyTheCommandLineImportsPicocli() {
         holds(onlyIn("dev.parley.http.cli..", "picocli.."));
+    }
+
+    @Test
+    void onlyTheEntryPointOfTheCommandLineIsOutsideASubject() {
+        holds(classes()
+                .that()
+                .resideInAPackage(CLI)
+                .and()
+                .areTopLevelClasses()
+                .should()
+                .haveNameMatching(".*[.](Main|CommandTree|CommandExit|package-info)"));
+    }
+
+    @Test
+    void theSharedCodeOfTheCommandLineDependsOnNoSubject() {
+        holds(noClasses()
+                .that()
+                .resideInAPackage(CLI + ".shared..")
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage(CLI + "..")
+                        .and(JavaClass.Predicates.resideOutsideOfPackage(CLI + ".shared.."))));
+    }
+
+    @Test
+    void aCommandAndItsSubcommandsBelongToOneSubject() {
+        Main.commandLine().getSubcommands().forEach((name, command) -> {
+            List<String> subjects = subjectsOf(command).distinct().toList();
+            assertEquals(1, subjects.size(), () -> "parley " + name + " is implemented in " + subjects);
+        });
+    }
+
+    private static Stream<String> subjectsOf(CommandLine command) {
+        String subject = command.getCommand()
+                .getClass()
+                .getName()
+                .substring(CLI.length() + 1)
+                .replaceFirst("[.].*", "");
+        return Stream.concat(
+                Stream.of(subject).filter(name -> !name.equals("shared")),
+                command.getSubcommands().values().stream().flatMap(ArchitectureTest::subjectsOf));
     }
 
     /** Every node must reach the same state from the same entries, and the simulator runs this very code. */
