@@ -47,8 +47,8 @@ final class BackupChecker implements Checker {
                 BackupContent content = new BackupContent(operation);
                 Operation backup = backups.get(content.archive());
                 if (backup == null) {
-                    throw operation.malformed(
-                            "no backup made the archive " + content.archive().text());
+                    throw operation.malformed("no backup operation created the archive "
+                            + content.archive().text());
                 }
                 archives.add(content.archive());
                 findings.addAll(new Archive(backup, content).check(keys));

@@ -91,6 +91,6 @@ public final class BankChecker implements Checker {
     }
 
     private static RuntimeException malformed(Operation read, String expected, Json actual) {
-        return read.malformed("the value of a read is " + expected + ", not " + actual.text());
+        return read.malformed("the value of a read must be " + expected + ", not " + actual.text());
     }
 }

@@ -38,7 +38,7 @@ public final class Checkers {
                 initial -> new LinearizabilityChecker(new RegisterModel("register", initial)));
         add(
                 "versioned-register",
-                "as cas-register, with the version and the revision of every answer",
+                "like cas-register, but also checks the version and revision of every response",
                 () -> (history, limits) -> new LinearizabilityChecker(new VersionedRegisterModel())
                         .check(history, limits)
                         .and(new RevisionOrderChecker().check(history, limits)));
@@ -88,18 +88,19 @@ public final class Checkers {
         add("elections", "hold, leader; one leader at a time, seen in order", ElectionChecker::new);
         add(
                 "singletons",
-                "owner, act, beats; one instance at a time, seen in order, and one runs in the end",
+                "owner, act, beats; one instance at a time, seen in order, and one is running at the end",
                 SingletonChecker::new);
         add("leases", "live; no key vanishes before its lease expires or outlives it", LeaseChecker::new);
         add("ledger", "append, read, prove; append-only, without gaps, and every proof holds", LedgerChecker::new);
-        add("chat", "post, read, history; every message once and in one order on all nodes", ChatChecker::new);
+        add("chat", "post, read, history; all nodes show every message once and in the same order", ChatChecker::new);
         add(
                 "config",
-                "set, delete, release, read, layers, history; every agreed change once, whole and in one order",
+                "set, delete, release, read, layers, history; every committed change appears once,"
+                        + " atomically and in order",
                 ConfigHistoryChecker::new);
         add(
                 "rollout",
-                "set, rollout, read, watch, reject, trial, history; clients see what their stage gives them",
+                "set, rollout, read, watch, reject, trial, history; each client sees the value for its stage",
                 RolloutChecker::new);
         add(
                 "backup",
@@ -127,7 +128,7 @@ public final class Checkers {
         addWithInitial(name, summary, initial -> {
             if (!isEmpty(initial)) {
                 throw new MalformedHistoryException(
-                        "the initial state of the model " + name + " is empty, not " + initial.text());
+                        "the initial state of the model " + name + " must be empty, not " + initial.text());
             }
             return create.get();
         });
@@ -153,7 +154,7 @@ public final class Checkers {
             return Optional.empty();
         }
         throw new MalformedHistoryException(
-                "the initial state of the model " + name + " is a whole number, not " + initial.text());
+                "the initial state of the model " + name + " must be a whole number, not " + initial.text());
     }
 
     public static Map<String, Entry> all() {

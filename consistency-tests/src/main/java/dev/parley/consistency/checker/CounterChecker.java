@@ -117,6 +117,6 @@ final class CounterChecker implements Checker {
         if (value instanceof Json.Int(long number)) {
             return number;
         }
-        throw operation.malformed("the value of a " + operation.f() + " is a whole number, not " + value.text());
+        throw operation.malformed("the value of a " + operation.f() + " must be a whole number, not " + value.text());
     }
 }

@@ -44,7 +44,8 @@ public final class DurabilityChecker implements Checker {
                     if (operation.failed()) {
                         report(
                                 "mistaken",
-                                "A write that was repeated under its Idempotency-Key was taken for another one",
+                                "A write that was retried with its Idempotency-Key was mistaken for a"
+                                        + " different write",
                                 operation);
                     }
                 }
@@ -69,7 +70,7 @@ public final class DurabilityChecker implements Checker {
 
     private void get(Operation read) {
         if (read.ok() && read.output().equals(Json.of("missing")) && isAcknowledgedBefore(puts.get(read.key()), read)) {
-            report("missing", "Acknowledged key " + read.key() + " was not there when read", read);
+            report("missing", "Acknowledged key " + read.key() + " was missing when it was read", read);
         } else if (read.ok() && read.output().equals(Json.of("wrong"))) {
             report("wrong-value", "Key " + read.key() + " had a value that nobody wrote", read);
         }
@@ -102,14 +103,14 @@ public final class DurabilityChecker implements Checker {
     private void once(String key, Json item, Operation read) {
         Operation put = puts.get(key);
         if (put == null || put.failed()) {
-            report("unexpected", "Key " + key + " is there, and was refused or never sent", read);
+            report("unexpected", "Key " + key + " exists, although its write was refused or never sent", read);
         } else if (number(item, 1) != 1) {
-            report("written-twice", "Key " + key + " was sent once, and is there at version " + number(item, 1), read);
+            report("written-twice", "Key " + key + " was written once, but has version " + number(item, 1), read);
         } else if (put.ok() && !put.result().get("revision").equals(Json.of(number(item, 0)))) {
             report(
                     "wrong-revision",
                     "Key " + key + " was acknowledged at revision "
-                            + put.result().get("revision").text() + ", and is there at " + number(item, 0),
+                            + put.result().get("revision").text() + ", but is stored at revision " + number(item, 0),
                     read);
         }
     }
@@ -124,12 +125,13 @@ public final class DurabilityChecker implements Checker {
         if (version < acknowledged) {
             report(
                     "missing",
-                    "Of " + key + " " + acknowledged + " writes were acknowledged, and " + version + " are there",
+                    "For key " + key + ", " + acknowledged + " writes were acknowledged, but only " + version
+                            + " were applied",
                     read);
         } else if (version > sent) {
             report(
                     "written-twice",
-                    "Of " + key + " " + sent + " writes were sent, and " + version + " are there",
+                    "For key " + key + ", only " + sent + " writes were sent, but " + version + " were applied",
                     read);
         }
     }
@@ -143,8 +145,8 @@ public final class DurabilityChecker implements Checker {
         if (read.ok() && read.output() instanceof Json.Int(long count) && (count < acknowledged || count > possible)) {
             report(
                     count < acknowledged ? "missing" : "unexpected",
-                    "Of " + read.key() + " " + acknowledged + " keys were acknowledged and " + possible
-                            + " may be there, and " + count + " are",
+                    "For " + read.key() + ", " + acknowledged + " keys were acknowledged and at most " + possible
+                            + " can exist, but " + count + " were found",
                     read);
         }
     }

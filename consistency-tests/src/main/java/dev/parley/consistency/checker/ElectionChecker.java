@@ -37,7 +37,7 @@ final class ElectionChecker implements Checker {
                         "two-leaders",
                         key,
                         "Both " + candidate(other).text() + " and "
-                                + candidate(operation).text() + " led with token " + token(operation) + ".",
+                                + candidate(operation).text() + " were leader with token " + token(operation) + ".",
                         operation.line(),
                         other.line()));
             }

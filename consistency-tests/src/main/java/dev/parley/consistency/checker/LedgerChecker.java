@@ -84,7 +84,7 @@ final class LedgerChecker implements Checker {
                 if (number(entry, "stamp") <= stamp) {
                     report(
                             "stamp",
-                            "The stamp of entry " + sequence + " is not above that of the entry before it.",
+                            "The stamp of entry " + sequence + " is not greater than that of the previous entry.",
                             read.line());
                 }
                 stamp = number(entry, "stamp");
@@ -108,7 +108,7 @@ final class LedgerChecker implements Checker {
             if (entry != null && !entry.value().get("hash").equals(proof.get("hash"))) {
                 report(
                         "changed",
-                        "The proof of entry " + sequence + " is for another hash than was shown before.",
+                        "The proof of entry " + sequence + " is for a different hash than the ledger returned earlier.",
                         prove.line(),
                         entry.line());
             }

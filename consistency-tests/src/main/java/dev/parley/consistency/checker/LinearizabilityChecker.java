@@ -60,7 +60,8 @@ final class LinearizabilityChecker implements Checker {
                 unknown(
                         "out-of-time",
                         key,
-                        "The search over " + all.size() + " operations" + of(key) + " did not end in time.")));
+                        "The search over " + all.size() + " operations" + of(key)
+                                + " did not finish within the time limit.")));
         Map<String, List<Operation>> open = new LinkedHashMap<>(keys);
         AtomicLong deadline = new AtomicLong(System.nanoTime() + limits.time().toNanos());
         long round = FIRST_ROUND.toNanos();
@@ -152,8 +153,8 @@ final class LinearizabilityChecker implements Checker {
                 }
             };
         } catch (SequentialSpec.StateBudgetExceededException tooManyStates) {
-            return refuted.or(() -> Optional.of(unknown(
-                    "out-of-memory", key, "The states of the model" + of(key) + " do not fit the memory limit.")));
+            return refuted.or(() -> Optional.of(
+                    unknown("out-of-memory", key, "The states of the model" + of(key) + " exceed the memory limit.")));
         }
     }
 

@@ -32,7 +32,7 @@ final class LongForkChecker implements Checker {
             Set<Json> found = new LinkedHashSet<>();
             for (Json step : read.output().items()) {
                 if (step.items().size() != 3) {
-                    throw read.malformed("the value of a read is a list of [\"r\", key, value], not "
+                    throw read.malformed("the value of a read must be a list of [\"r\", key, value], not "
                             + read.output().text());
                 }
                 Json key = step.items().get(1);

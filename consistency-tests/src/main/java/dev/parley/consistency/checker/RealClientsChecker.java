@@ -71,7 +71,7 @@ final class RealClientsChecker implements Checker {
         long newest = 0;
         for (Json change : watched.outputItems()) {
             if (change.items().size() != 2) {
-                throw watched.malformed("a change is [revision, value], not " + change.text());
+                throw watched.malformed("a change must be [revision, value], not " + change.text());
             }
             long revision = change.items().getFirst().asLong(0);
             Json value = change.items().getLast();

@@ -186,7 +186,11 @@ final class RolloutChecker implements Checker {
             } else if (!value.isNull()
                     && isKnownBefore(place.path(), expected.getKey())
                     && expected.getKey() != number(read.result(), "tag")) {
-                report("wrong-tag", "The value changed at revision " + expected.getKey() + ".", read);
+                report(
+                        "wrong-tag",
+                        "The value last changed at revision " + expected.getKey()
+                                + ", but the read is tagged with another revision.",
+                        read);
             }
         }
 
@@ -237,7 +241,8 @@ final class RolloutChecker implements Checker {
                     && settled > reported + 1) {
                 report(
                         "not-taken-back",
-                        "It was rejected at revision " + reported + ", and in force until " + settled + ".",
+                        "The roll-out was rejected at revision " + reported + ", but remained in effect until revision "
+                                + settled + ".",
                         reject);
             }
         }

@@ -15,7 +15,8 @@ public record SearchLimits(Duration time, long memoryBytes, int threads) {
 
     public SearchLimits {
         if (!time.isPositive() || memoryBytes < MEMORY_BYTES_MIN || threads < 1) {
-            throw new IllegalArgumentException("a check needs a positive time, at least 1 MiB and at least one thread");
+            throw new IllegalArgumentException(
+                    "a check needs a positive time limit, at least 1 MiB of memory and at least one thread");
         }
     }
 

@@ -100,7 +100,7 @@ public final class SmallCases {
             if (!(operation.get("call") instanceof Json.Int(long call))
                     || !(operation.get("return") instanceof Json.Int(long end))) {
                 throw new MalformedHistoryException(
-                        where + ": an interval has a call and a return, both whole numbers");
+                        where + ": an interval must have a call and a return, both whole numbers");
             }
             long process = moments.size() / 2;
             moments.add(new Moment(call, false, event(operation, process, "invoke")));

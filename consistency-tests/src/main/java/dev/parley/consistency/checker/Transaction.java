@@ -74,7 +74,7 @@ record Transaction(int index, Operation operation, List<Step> steps) {
     }
 
     private static RuntimeException malformed(Operation operation, String write, Json value) {
-        return operation.malformed("the value of a txn is a list of [\"" + write
+        return operation.malformed("the value of a txn must be a list of [\"" + write
                 + "\", key, value] and [\"r\", key, value], not " + value.text());
     }
 

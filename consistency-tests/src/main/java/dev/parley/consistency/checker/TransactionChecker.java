@@ -93,7 +93,8 @@ final class TransactionChecker implements Checker {
         if (findings.isEmpty() && !cycles.isComplete()) {
             return new Verdict(
                     Validity.UNKNOWN,
-                    List.of(new Finding("out-of-time", "", "The search for cycles did not end in time.")),
+                    List.of(new Finding(
+                            "out-of-time", "", "The search for cycles did not finish within the time limit.")),
                     facts);
         }
         return Verdict.of(findings, facts);

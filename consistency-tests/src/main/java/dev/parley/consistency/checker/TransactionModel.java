@@ -27,7 +27,7 @@ final class TransactionModel implements Model {
             values.forEach((key, value) -> this.initial.put(Json.of(key), value));
         } else if (!initial.isNull()) {
             throw new MalformedHistoryException(
-                    "the initial state of the model rw-register is an object of values, not " + initial.text());
+                    "the initial state of the model rw-register must be an object of values, not " + initial.text());
         }
     }
 

@@ -105,8 +105,8 @@ final class WatchChecker implements Checker {
         Optional<Long> compacted = Optional.empty();
         for (Json message : operation.output().items()) {
             if (!(message instanceof Json.Obj)) {
-                throw operation.malformed("the value of a " + operation.f()
-                        + " is a list of messages, each an object, not " + message.text());
+                throw operation.malformed("the value of a " + operation.f() + " must be a list of message objects, not "
+                        + message.text());
             }
             long revision = message.get("revision").asLong(0);
             switch (message.get("name").asText()) {

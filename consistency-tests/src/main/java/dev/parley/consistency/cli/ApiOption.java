@@ -16,16 +16,15 @@ final class ApiOption {
             names = "--api",
             split = ",",
             paramLabel = "API",
-            description =
-                    "Clients use parley, the API below /v1/, or etcd, that of etcd. With parley,etcd they take turns,"
-                            + " on the same keys. Default: parley.")
+            description = "The API that clients use: parley (the routes under /v1/) or etcd. With"
+                    + " parley,etcd, clients alternate between both on the same keys. Default: parley.")
     private List<Api> given = List.of();
 
     static Api named(String name) {
         return Stream.of(Api.values())
                 .filter(api -> api.toString().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new TypeConversionException("it must be parley or etcd, was " + name));
+                .orElseThrow(() -> new TypeConversionException("the API must be parley or etcd, but was " + name));
     }
 
     boolean isGiven() {
@@ -44,7 +43,7 @@ final class ApiOption {
                     .collect(Collectors.joining(", "));
             throw Usage.error(
                     spec,
-                    "the workload " + workload + " cannot be done by --api " + names(chosen()) + "; these can: "
+                    "the workload " + workload + " does not support --api " + names(chosen()) + "; use one of: "
                             + possible);
         }
     }

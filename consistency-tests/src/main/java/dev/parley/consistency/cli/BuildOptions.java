@@ -13,22 +13,22 @@ final class BuildOptions {
             names = "--jar",
             paramLabel = "FILE",
             defaultValue = "http/target/parley.jar",
-            description = "Local processes run this jar, and backups are restored with it. Default: ${DEFAULT-VALUE}.")
+            description = "The Parley jar that runs local nodes and restores backups. Default: ${DEFAULT-VALUE}.")
     private Path jar;
 
     @Option(
             names = "--variants",
             paramLabel = "DIRECTORY",
             defaultValue = "consistency-tests/target/variants",
-            description =
-                    "The Maven profile variants puts nodes here that are wrong on purpose. Default: ${DEFAULT-VALUE}.")
+            description = "Directory of the deliberately faulty builds, which ./mvnw -Pvariants creates."
+                    + " Default: ${DEFAULT-VALUE}.")
     private Path variants;
 
     @Option(
             names = "--image",
             paramLabel = "IMAGE",
             defaultValue = NodeBuild.IMAGE,
-            description = "Containers run this image, which docker/build makes. Default: ${DEFAULT-VALUE}.")
+            description = "The Docker image for the nodes. Build it with docker/build. Default: ${DEFAULT-VALUE}.")
     private String image;
 
     /** Returns the jar of the release, whether it exists or not. */
@@ -44,7 +44,8 @@ final class BuildOptions {
      */
     NodeBuild processes(String variant) {
         if (!Files.isRegularFile(jar)) {
-            throw new IllegalArgumentException("there is no jar " + jar + "; build it, or give --jar");
+            throw new IllegalArgumentException(
+                    "the jar " + jar + " does not exist; build it, or pass another with --jar");
         }
         return containers(variant);
     }
@@ -60,8 +61,8 @@ final class BuildOptions {
     private Path overlay(String variant) {
         Path overlay = variants.resolve(variant).toAbsolutePath();
         if (!Files.isDirectory(overlay)) {
-            throw new IllegalArgumentException(
-                    "there is no " + overlay + "; build it by ./mvnw -Pvariants -DskipTests package");
+            throw new IllegalArgumentException("the faulty build " + overlay
+                    + " does not exist; create it with ./mvnw -Pvariants -DskipTests package");
         }
         return overlay;
     }

@@ -32,13 +32,13 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "check",
-        description = "Judges recorded histories.",
+        description = "Checks recorded histories against a consistency model.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "A history has one event on each line, as a JSON object. With the models watch and small a file contains"
-                    + " cases,",
-            "and the answer is whether every case has the expected verdict."
+            "A history has one JSON event per line. With the models watch and small, a file contains"
+                    + " test cases instead,",
+            "and the command checks that each case has its expected verdict."
         })
 final class CheckCommand implements Callable<Integer> {
     private static final int FINDINGS_SHOWN = 10;
@@ -50,28 +50,27 @@ final class CheckCommand implements Callable<Integer> {
             names = "--model",
             required = true,
             paramLabel = "MODEL",
-            description = "The history is judged by this model. The command list names the models.")
+            description = "The model to check the history against. See parley consistency list.")
     private String model;
 
     @Option(
             names = "--time-limit",
             paramLabel = "DURATION",
             defaultValue = "2m",
-            description = "After this time the answer is unknown. Default: ${DEFAULT-VALUE}.")
+            description = "Stop checking after this time, with the verdict unknown. Default: ${DEFAULT-VALUE}.")
     private Duration timeLimit;
 
     @Option(
             names = "--memory",
             paramLabel = "MIB",
-            description = "Searches may use so many MiB. Default: a third of the heap.")
+            description = "Memory limit for the check, in MiB. Default: a third of the heap.")
     private Long memoryMib;
 
     @Option(
             names = "--initial",
             paramLabel = "JSON",
-            description =
-                    "The register, counter or bank holds this at first. Default: nothing, 0, or what the first read"
-                            + " shows.")
+            description = "Initial value of the register, counter or bank. Default: empty for a register, 0"
+                    + " for a counter, and the result of the first read for a bank.")
     private String initial;
 
     @Option(names = "--json", description = "Print the verdict as a JSON object.")
@@ -80,10 +79,10 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--report",
             paramLabel = "FILE",
-            description = "Write an HTML page about the history to this file. Only one history can be given then.")
+            description = "Write an HTML report to this file. Requires exactly one history.")
     private Path report;
 
-    @Parameters(arity = "1..*", paramLabel = "FILE")
+    @Parameters(arity = "1..*", paramLabel = "FILE", description = "The history files to check.")
     private List<Path> files;
 
     @Override
@@ -137,8 +136,8 @@ final class CheckCommand implements Callable<Integer> {
             verdict = Verdict.unknown(new Finding(
                     "out-of-memory",
                     "",
-                    "The history is too large for a heap of " + mib + " MiB; give more by PARLEY_JAVA_OPTIONS=-Xmx"
-                            + 4 * mib + "m."));
+                    "The history is too large for a heap of " + mib
+                            + " MiB; increase the heap with PARLEY_JAVA_OPTIONS=-Xmx" + 4 * mib + "m."));
         }
         if (asJson) {
             out().println(json(file, verdict).text());

@@ -26,13 +26,14 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "convict",
-        description = "Tests the suite: it must find nodes invalid that are wrong on purpose, and right ones valid.",
+        description = "Tests the suite itself: deliberately faulty builds of Parley must fail, and the correct build"
+                + " must pass.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "The exit code is 0 when every run of every wrong build was invalid and every run of the right build"
-                    + " valid, 1 otherwise,",
-            "and 2 when that is only because some runs showed nothing."
+            "Exits with 0 if every run of a faulty build was invalid and every run of the correct build"
+                    + " was valid,",
+            "with 2 if the only exceptions were inconclusive runs, and with 1 otherwise."
         })
 final class ConvictCommand implements Callable<Integer> {
 
@@ -45,39 +46,39 @@ final class ConvictCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(names = "--list", description = "Print the names of the wrong builds and end.")
+    @Option(names = "--list", description = "List the faulty builds and exit.")
     private boolean list;
 
     @Option(
             names = "--variant",
             split = ",",
             paramLabel = "NAME",
-            description = "Run only these wrong builds. Default: all.")
+            description = "Run only these faulty builds. Default: all.")
     private List<String> names = List.of();
 
-    @Option(names = "--quick", description = "Run only the wrong builds that CI runs.")
+    @Option(names = "--quick", description = "Run only the faulty builds that CI runs.")
     private boolean quick;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Run each build so many times. Default: ${DEFAULT-VALUE}.")
+            description = "Number of runs per build. Default: ${DEFAULT-VALUE}.")
     private int runs;
 
     @Option(
             names = "--runner",
             paramLabel = "RUNNER",
             defaultValue = "process",
-            description = "process runs nodes as local processes. docker runs them as containers, where no proxy to"
-                    + " ZooKeeper is needed. Default: ${DEFAULT-VALUE}.")
+            description = "How to run the nodes: process (local processes) or docker (containers, except in runs that"
+                    + " need a proxy in front of ZooKeeper). Default: ${DEFAULT-VALUE}.")
     private String runner;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "1",
-            description = "So many runs happen at the same time. They mostly wait; two of them need one core. Default:"
+            description = "Number of runs to execute in parallel. Allow one core for every two runs. Default:"
                     + " ${DEFAULT-VALUE}.")
     private int jobs;
 
@@ -106,7 +107,7 @@ final class ConvictCommand implements Callable<Integer> {
             return Exit.VALID;
         }
         if (!Set.of("process", "docker").contains(runner) || runs < 1 || jobs < 1) {
-            throw Usage.error(spec, "--runner must be process or docker, --runs and --jobs at least 1");
+            throw Usage.error(spec, "--runner must be process or docker, and --runs and --jobs must be at least 1");
         }
         Usage.known(
                 spec,
@@ -192,7 +193,7 @@ final class ConvictCommand implements Callable<Integer> {
                     "valid " + valid + " of " + runs,
                     all ? "" : "  <- must be all");
         }
-        out.printf("%d of %d variants told from the right build every time%n", told, variants.size());
+        out.printf("%d of %d variants were distinguished from the correct build in every run%n", told, variants.size());
         out.flush();
     }
 

@@ -17,7 +17,7 @@ final class DurationText implements CommandLine.ITypeConverter<Duration> {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
             throw new CommandLine.TypeConversionException(
-                    "a duration is a whole number and a unit, such as 500ms, 30s or 5m, not " + text);
+                    "a duration must be a whole number and a unit, such as 500ms, 30s or 5m, not " + text);
         }
         long number = Long.parseLong(matcher.group(1));
         Duration duration =
@@ -29,7 +29,7 @@ final class DurationText implements CommandLine.ITypeConverter<Duration> {
                 };
         if (duration.isZero() || duration.compareTo(MAX) > 0) {
             throw new CommandLine.TypeConversionException(
-                    "a duration is more than zero and at most " + MAX.toHours() + "h");
+                    "a duration must be greater than zero and at most " + MAX.toHours() + "h");
         }
         return duration;
     }

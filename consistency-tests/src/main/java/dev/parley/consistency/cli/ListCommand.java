@@ -28,7 +28,7 @@ final class ListCommand implements Callable<Integer> {
         out.println();
         out.println("Models, for check --model:");
         Checkers.all().forEach((name, entry) -> row(out, name, entry.summary()));
-        row(out, "watch", "a file of watch cases, judged by nine guarantees");
+        row(out, "watch", "a file of watch test cases, checked against nine guarantees");
         row(out, "small", "a file of small histories, each with its model");
         out.flush();
         return Exit.VALID;

@@ -13,8 +13,8 @@ import picocli.CommandLine.Spec;
 /** The command line of the suite. */
 @Command(
         name = "parley consistency",
-        description =
-                "Tests whether a Parley cluster keeps its promises while faults happen, and judges recorded histories.",
+        description = "Tests a Parley cluster's consistency guarantees under injected faults, and checks"
+                + " recorded histories.",
         mixinStandardHelpOptions = true,
         versionProvider = Main.ManifestVersion.class,
         subcommands = {
@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "",
-            "The exit code is 0 for valid, 1 for invalid, 2 for unknown, 64 for wrong usage or unreadable input, and"
-                    + " 70 for an error in the suite itself."
+            "The exit code is 0 for valid, 1 for invalid, 2 for unknown, 64 for a usage error or"
+                    + " unreadable input, and 70 for an error in the suite itself."
         })
 public final class Main implements Runnable {
     @Spec
@@ -62,7 +62,7 @@ public final class Main implements Runnable {
         try {
             return line.execute(arguments);
         } catch (OutOfMemoryError tooLarge) {
-            line.getErr().println("unknown: the heap is too small; give more by PARLEY_JAVA_OPTIONS=-Xmx…");
+            line.getErr().println("unknown: the heap is too small; increase it with PARLEY_JAVA_OPTIONS=-Xmx…");
             return Exit.UNKNOWN;
         } catch (Error broken) {
             line.getErr().println("The suite failed: " + broken);

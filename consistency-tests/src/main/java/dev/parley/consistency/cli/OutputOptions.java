@@ -15,7 +15,7 @@ final class OutputOptions {
             names = "--output",
             paramLabel = "DIRECTORY",
             defaultValue = "target/consistency",
-            description = "Reports and logs go to a new directory below this one. Default: ${DEFAULT-VALUE}.")
+            description = "Write reports and logs to a new subdirectory of this directory. Default: ${DEFAULT-VALUE}.")
     private Path output;
 
     /** Returns a new directory for one run of a command, named after the time and the run. */

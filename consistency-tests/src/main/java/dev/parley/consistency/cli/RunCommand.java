@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "run",
-        description = "Lets clients work on a cluster while faults happen, and judges what they saw.",
+        description = "Runs a workload against a cluster while injecting faults, and checks the recorded history.",
         mixinStandardHelpOptions = true,
-        footer = {"", "Each run leaves history.jsonl, verdict.json and report.html in a directory of its own."})
+        footer = {"", "Each run writes history.jsonl, verdict.json and report.html to its own directory."})
 final class RunCommand implements Callable<Integer> {
     private static final int FINDINGS_SHOWN = 5;
 
@@ -43,7 +43,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--workload",
             required = true,
             paramLabel = "NAME",
-            description = "What clients do. The command list names the workloads.")
+            description = "The workload that the clients run. See parley consistency list.")
     private String workload;
 
     @Mixin
@@ -53,37 +53,36 @@ final class RunCommand implements Callable<Integer> {
             names = "--nemesis",
             split = ",",
             paramLabel = "FAULT",
-            description =
-                    "These faults happen one after the other; a+b means both at once. The command list names them."
-                            + " Default: none.")
+            description = "Comma-separated faults to inject in turn; a+b injects both at once. See parley"
+                    + " consistency list. Default: none.")
     private List<String> faults = List.of();
 
     @Option(
             names = "--time",
             paramLabel = "DURATION",
             defaultValue = "60s",
-            description = "Clients work for so long, such as 30s or 5m. Default: ${DEFAULT-VALUE}.")
+            description = "How long to run the workload, such as 30s or 5m. Default: ${DEFAULT-VALUE}.")
     private Duration time;
 
     @Option(
             names = "--clients",
             paramLabel = "N",
             defaultValue = "10",
-            description = "So many clients work at the same time. Default: ${DEFAULT-VALUE}.")
+            description = "Number of concurrent clients. Default: ${DEFAULT-VALUE}.")
     private int clients;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "150",
-            description = "All clients together begin so many operations a second. Default: ${DEFAULT-VALUE}.")
+            description = "Operations per second, across all clients. Default: ${DEFAULT-VALUE}.")
     private int rate;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             defaultValue = "5s",
-            description = "A client waits so long for an answer. Default: ${DEFAULT-VALUE}.")
+            description = "How long a client waits for a response. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
     @Override
@@ -99,7 +98,7 @@ final class RunCommand implements Callable<Integer> {
                     .findFirst()
                     .ifPresent(name -> {
                         throw Usage.error(
-                                spec, "a cluster of " + cluster.describe() + " cannot be disturbed by " + name);
+                                spec, "a cluster of " + cluster.describe() + " does not support the fault " + name);
                     });
             RunOutcome outcome = new Runner(directory, command(plan))
                     .run(
@@ -130,7 +129,9 @@ final class RunCommand implements Callable<Integer> {
         Usage.known(spec, "fault", Faults.single(faults), Faults.all().keySet());
         if (!faults.isEmpty() && !runner.endpoints().isEmpty()) {
             throw Usage.error(
-                    spec, "--endpoints is somebody's cluster, so that --nemesis cannot be used together with it");
+                    spec,
+                    "--nemesis cannot be combined with --endpoints, because the suite injects faults"
+                            + " only into clusters that it starts");
         }
         faults.forEach(this::checkDisaster);
         runner.checkApis(spec, api.chosen());
@@ -146,7 +147,8 @@ final class RunCommand implements Callable<Integer> {
                         spec, fault + " loses acknowledged writes, so it needs --workload " + Workloads.DISASTER);
             }
         } else if (Faults.single(List.of(fault)).stream().anyMatch(Faults::isDisaster)) {
-            throw Usage.error(spec, "the faults " + fault + " cannot happen at once; separate them with a comma");
+            throw Usage.error(
+                    spec, "the faults " + fault + " cannot be injected at the same time; separate them with a comma");
         }
     }
 

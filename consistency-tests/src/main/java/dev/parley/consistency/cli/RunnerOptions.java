@@ -26,44 +26,42 @@ final class RunnerOptions {
             names = "--endpoints",
             split = ",",
             paramLabel = "URL",
-            description = "Test this running cluster. Nothing is done to its nodes.")
+            description = "Test the running cluster at these URLs, without injecting faults.")
     private List<URI> endpoints = List.of();
 
     @Option(
             names = "--runner",
             paramLabel = "RUNNER",
             defaultValue = "docker",
-            description =
-                    "docker runs nodes as containers. process runs them as local processes, which bear fewer faults."
-                            + " Default: ${DEFAULT-VALUE}.")
+            description = "How to run the nodes: docker (containers) or process (local processes, which"
+                    + " support fewer faults). Default: ${DEFAULT-VALUE}.")
     private String runner;
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "The cluster has 1, 3 or 5 nodes. Default: ${DEFAULT-VALUE}.")
+            description = "Number of nodes: 1, 3 or 5. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
     @Option(
             names = "--zookeeper",
             paramLabel = "WHERE",
             defaultValue = "embedded",
-            description =
-                    "embedded runs ZooKeeper inside the nodes. external runs three servers of their own, with docker"
-                            + " only. Default: ${DEFAULT-VALUE}.")
+            description = "Where ZooKeeper runs: embedded (inside the nodes) or external (three separate"
+                    + " servers; requires --runner docker). Default: ${DEFAULT-VALUE}.")
     private String zookeeper;
 
     @Option(
             names = "--etcd",
             paramLabel = "PROGRAM",
-            description =
-                    "Test local processes of this etcd program instead of Parley, to check the suite itself. Needs --api etcd.")
+            description = "Test this etcd executable instead of Parley, to validate the suite itself."
+                    + " Requires --api etcd.")
     private String etcd = "";
 
     @Option(
             names = "--secure",
-            description = "The nodes require TLS and enforce access control. Needs docker and embedded ZooKeeper.")
+            description = "Run the nodes with TLS and access control. Requires --runner docker and embedded ZooKeeper.")
     private boolean secure;
 
     @Mixin
@@ -72,7 +70,7 @@ final class RunnerOptions {
     @Option(
             names = "--variant",
             paramLabel = "NAME",
-            description = "Run nodes that are wrong on purpose. The command convict --list names them.")
+            description = "Run this deliberately faulty build of Parley. See parley consistency convict --list.")
     private String variant = "";
 
     List<URI> endpoints() {
@@ -107,8 +105,8 @@ final class RunnerOptions {
     /** Changes to local processes, and says so, when containers are asked for and no Docker engine answers. */
     void fallBack(PrintWriter out) {
         if (runner.equals("docker") && etcd.isEmpty() && endpoints.isEmpty() && !DockerEngine.answers()) {
-            out.println("No Docker engine answers: running on local processes, which can be killed, stopped and paused"
-                    + " only.");
+            out.println("Docker is not available, so the nodes run as local processes, which can only be killed,"
+                    + " stopped and paused.");
             out.flush();
             runner = "process";
         }

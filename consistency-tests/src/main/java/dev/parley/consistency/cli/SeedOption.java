@@ -9,7 +9,7 @@ final class SeedOption {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Decides which operations and faults are chosen. Default: a new seed each time.")
+            description = "Seed for the random choice of operations and faults. Default: a new seed each time.")
     private Long given;
 
     /** Returns the seed that was given, or a new one. */

@@ -21,15 +21,15 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "soak",
-        description = "Repeats each of the worst things that happen to nodes, while clients write. Networks are cut on"
-                + " containers; everything else happens to local processes.",
+        description = "Runs soak tests, which repeat severe failures while clients write. Network partitions use"
+                + " containers; all other soak tests use local processes.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "After each round every acknowledged write must be there, on every node, once. All soaks together take"
-                    + " more than an hour.",
-            "The exit code is 0 when every round of every soak showed that, 1 when something was lost or there twice,"
-                    + " 2 when some soak showed nothing."
+            "After each round, every node must have every acknowledged write exactly once. Running all"
+                    + " soak tests takes more than an hour.",
+            "Exits with 0 if every round passed, with 1 if a write was lost or duplicated, and with 2"
+                    + " if a soak test was inconclusive."
         })
 final class SoakCommand implements Callable<Integer> {
     private static final String HEAD =
@@ -49,16 +49,20 @@ final class SoakCommand implements Callable<Integer> {
     @Mixin
     private SeedOption seed;
 
-    @Option(names = "--list", description = "Print the names of the soaks and end.")
+    @Option(names = "--list", description = "List the soak tests and exit.")
     private boolean list;
 
-    @Option(names = "--only", split = ",", paramLabel = "NAME", description = "Run only these soaks. Default: all.")
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Run only these soak tests. Default: all.")
     private List<String> names = List.of();
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Repeat each soak so many times. Default: 5 to 50, as --list shows.")
+            description = "Number of rounds per soak test. Default: 5 to 50, as shown by --list.")
     private Integer rounds;
 
     @Option(names = "--out", paramLabel = "FILE.md", description = "Write the table of results to this file as well.")

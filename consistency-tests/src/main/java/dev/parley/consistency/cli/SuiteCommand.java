@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "suite", description = "Runs every workload while faults happen.", mixinStandardHelpOptions = true)
+@Command(name = "suite", description = "Runs every workload with injected faults.", mixinStandardHelpOptions = true)
 final class SuiteCommand implements Callable<Integer> {
     private static final int CLIENTS = 9;
     private static final int RATE = 120;
@@ -45,7 +45,7 @@ final class SuiteCommand implements Callable<Integer> {
     private Extent extent;
 
     private static final class Extent {
-        @Option(names = "--quick", description = "Run each workload once, with one fault. This takes some minutes.")
+        @Option(names = "--quick", description = "Run each workload once, with one fault. This takes a few minutes.")
         private boolean quick;
 
         @Option(
@@ -57,7 +57,7 @@ final class SuiteCommand implements Callable<Integer> {
     @Option(
             names = "--time",
             paramLabel = "DURATION",
-            description = "Clients work for so long in each run. Default: 15s with --quick, 60s with --full.")
+            description = "How long to run the workload in each run. Default: 15s with --quick, 60s with --full.")
     private Duration time;
 
     @Mixin
@@ -78,24 +78,25 @@ final class SuiteCommand implements Callable<Integer> {
     @Option(
             names = "--resume",
             paramLabel = "DIRECTORY",
-            description =
-                    "Continue the suite in this directory, with its seed and time, and run only what it has no result"
-                            + " of.")
+            description = "Resume the suite in this directory with its original seed and time, skipping the"
+                    + " runs that already have a result.")
     private Path resume;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "1",
-            description = "So many runs happen at the same time, each on a cluster of its own. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description = "Number of runs to execute in parallel, each on its own cluster. Default: ${DEFAULT-VALUE}.")
     private int jobs;
 
     @Override
     public Integer call() throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         if (!runner.endpoints().isEmpty()) {
-            throw Usage.error(spec, "a suite needs a cluster of its own; use run for --endpoints");
+            throw Usage.error(
+                    spec,
+                    "the suite starts its own clusters; to test a running cluster, use parley consistency run"
+                            + " --endpoints");
         }
         if (jobs < 1) {
             throw Usage.error(spec, "--jobs must be at least 1");
@@ -133,7 +134,7 @@ final class SuiteCommand implements Callable<Integer> {
         Duration each = time != null ? time : extent.quick ? QUICK : FULL;
         Terms kept = files.terms(new Terms(extent.full, each, seed.seed()));
         if (kept.full() != extent.full || time != null && !kept.each().equals(time) || !seed.allows(kept.seed())) {
-            throw Usage.error(spec, files.directory() + " was begun with other options: " + kept.text());
+            throw Usage.error(spec, files.directory() + " was started with different options: " + kept.text());
         }
         return kept;
     }
@@ -156,7 +157,7 @@ final class SuiteCommand implements Callable<Integer> {
                         !runner.usesProcesses() || extent.quick || run.group().equals("process"))
                 .toList();
         if (chosen.isEmpty()) {
-            throw Usage.error(spec, "no run has such a workload and group");
+            throw Usage.error(spec, "no run matches the selected workloads and groups");
         }
         return chosen;
     }

@@ -32,7 +32,7 @@ final class Download {
             for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
                 bytes += read;
                 if (bytes > BYTES_MAX) {
-                    throw new IOException("more than " + BYTES_MAX + " bytes");
+                    throw new IOException("the download is larger than " + BYTES_MAX + " bytes");
                 }
                 out.write(buffer, 0, read);
             }
@@ -42,7 +42,7 @@ final class Download {
         }
         // A stream that was closed by the timer may look complete.
         if (late.get()) {
-            throw new IOException("not complete after " + time.toSeconds() + " s");
+            throw new IOException("the download did not finish within " + time.toSeconds() + " s");
         }
     }
 

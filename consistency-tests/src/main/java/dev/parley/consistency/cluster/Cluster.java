@@ -23,12 +23,12 @@ public interface Cluster extends AutoCloseable {
      * @throws ClusterException when this kind of cluster cannot do it
      */
     default Machine grow() {
-        throw new ClusterException("no node can join " + describe());
+        throw new ClusterException("a cluster of " + describe() + " does not support adding nodes");
     }
 
     /** Kills a node that {@link #grow} started, and does not start it again. */
     default void shrink(Machine guest) {
-        throw new ClusterException("no node joined " + describe());
+        throw new ClusterException("no node was added to the cluster of " + describe());
     }
 
     /** Returns the logs of the nodes that {@link #shrink} has removed, by name, if this kind of cluster keeps them. */
@@ -44,7 +44,7 @@ public interface Cluster extends AutoCloseable {
      * @throws ClusterException when this kind of cluster cannot do it
      */
     default SlowNetwork slow(Duration delay, long bytesPerSecond) {
-        throw new ClusterException("the network of " + describe() + " cannot be made slow");
+        throw new ClusterException("a cluster of " + describe() + " does not support slowing down the network");
     }
 
     /**
@@ -53,7 +53,7 @@ public interface Cluster extends AutoCloseable {
      * @throws ClusterException when the command fails, or this kind of cluster cannot run it
      */
     default String runTool(Machine machine, List<String> arguments) {
-        throw new ClusterException("no offline tool can be run on " + describe());
+        throw new ClusterException("a cluster of " + describe() + " does not support offline tools");
     }
 
     /** Returns how the cluster is run, in a few words for the report. */

@@ -364,7 +364,8 @@ public final class Docker implements Cluster {
 
     @Override
     public String describe() {
-        return machines.size() + " containers" + (servers.isEmpty() ? "" : " and " + servers.size() + " of ZooKeeper")
+        return machines.size() + " containers"
+                + (servers.isEmpty() ? "" : " and " + servers.size() + " ZooKeeper servers")
                 + (kind.secure() ? " with TLS and access control" : "");
     }
 

@@ -130,7 +130,7 @@ final class DockerMachine implements Machine {
     }
 
     private void awaitDown() {
-        Polling.require(() -> state() == State.DOWN, ENDED_WITHIN, name + " did not end");
+        Polling.require(() -> state() == State.DOWN, ENDED_WITHIN, name + " did not stop");
     }
 
     @Override
@@ -172,7 +172,7 @@ final class DockerMachine implements Machine {
 
     @Override
     public String log() {
-        return printed() + "\n-- parley.log, the end of it --\n" + written();
+        return printed() + "\n-- last lines of parley.log --\n" + written();
     }
 
     private String printed() {
@@ -205,10 +205,10 @@ final class DockerMachine implements Machine {
             }
             return result.getStdout();
         } catch (IOException | IllegalStateException | DockerException refused) {
-            throw new ClusterException("no command can be run on " + name + ": " + refused.getMessage(), refused);
+            throw new ClusterException("cannot run a command on " + name + ": " + refused.getMessage(), refused);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted on " + name, interrupted);
+            throw new ClusterException("interrupted while running a command on " + name, interrupted);
         }
     }
 

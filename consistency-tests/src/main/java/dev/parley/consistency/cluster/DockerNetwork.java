@@ -30,6 +30,6 @@ record DockerNetwork(Network network, String prefix) {
                 }
             }
         }
-        throw new ClusterException("all " + SUBNETS + " subnets for clusters are taken");
+        throw new ClusterException("all " + SUBNETS + " Docker subnets for test clusters are in use");
     }
 }

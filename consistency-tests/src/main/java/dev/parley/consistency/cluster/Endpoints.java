@@ -88,8 +88,8 @@ public final class Endpoints implements Cluster {
         }
 
         private ClusterException untouchable() {
-            return new ClusterException("the cluster behind " + url
-                    + " was not started by the suite, so that nothing is done to its nodes");
+            return new ClusterException(
+                    "the suite did not start the cluster at " + url + ", so it cannot control its nodes");
         }
     }
 }

@@ -71,7 +71,7 @@ public final class EtcdProcesses implements Cluster {
 
     @Override
     public String describe() {
-        return machines.size() + " local processes of etcd";
+        return machines.size() + " local etcd processes";
     }
 
     @Override

@@ -122,7 +122,9 @@ public final class Linked implements Cluster {
 
     private void awaitServing(int count) {
         Polling.require(
-                () -> IntStream.range(0, count).noneMatch(i -> mode(i).isEmpty()), START, "ZooKeeper did not serve");
+                () -> IntStream.range(0, count).noneMatch(i -> mode(i).isEmpty()),
+                START,
+                "ZooKeeper did not start serving");
     }
 
     /** Returns {@code leader}, {@code follower} or {@code standalone}; an empty text when the server does not serve. */
@@ -205,7 +207,7 @@ public final class Linked implements Cluster {
 
     @Override
     public String describe() {
-        return nodes.size() + " local processes and " + servers.size() + " of ZooKeeper, "
+        return nodes.size() + " local processes and " + servers.size() + " ZooKeeper server(s), "
                 + Stream.of(nodes, servers)
                         .flatMap(List::stream)
                         .map(Machine::name)

@@ -72,7 +72,7 @@ final class LocalMachine implements Machine {
     @Override
     public void start() {
         if (state() != State.DOWN) {
-            throw new ClusterException(name + " runs already");
+            throw new ClusterException(name + " is already running");
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("PARLEY_"));
@@ -110,11 +110,11 @@ final class LocalMachine implements Machine {
     private void await() {
         try {
             if (!process().waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                throw new ClusterException(name + " did not end within " + STOP_SECONDS + " s");
+                throw new ClusterException(name + " did not stop within " + STOP_SECONDS + " s");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new ClusterException(name + " was interrupted while it ended", interrupted);
+            throw new ClusterException(name + " was still stopping when the suite was interrupted", interrupted);
         }
         paused = false;
     }
@@ -134,7 +134,7 @@ final class LocalMachine implements Machine {
     @Override
     public String log() {
         Path written = Path.of(settings.get("PARLEY_DATA_DIRECTORY"), "parley.log");
-        return end(log) + "\n-- parley.log, the end of it --\n" + end(written);
+        return end(log) + "\n-- last lines of parley.log --\n" + end(written);
     }
 
     private static String end(Path file) {
@@ -149,7 +149,7 @@ final class LocalMachine implements Machine {
 
     @Override
     public String shell(String script) {
-        throw new ClusterException("commands cannot be run for a single local process");
+        throw new ClusterException("running a command on a node requires --runner docker");
     }
 
     @Override

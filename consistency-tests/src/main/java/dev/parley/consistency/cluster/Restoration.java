@@ -36,7 +36,7 @@ public final class Restoration {
 
     private Optional<String> refused(String... arguments) {
         Shell.Ended ended = Shell.end(build.operatorCommand(arguments));
-        String said = arguments[0] + " says: " + ended.output().strip();
+        String said = arguments[0] + " printed: " + ended.output().strip();
         if (ended.exit() == REFUSED) {
             return Optional.of(said);
         }

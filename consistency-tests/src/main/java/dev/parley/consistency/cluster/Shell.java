@@ -30,7 +30,7 @@ final class Shell {
 
     private static String check(List<String> command, Ended ended) {
         if (ended.exit() != 0) {
-            throw new ClusterException(command + " failed with " + ended.exit() + ": "
+            throw new ClusterException(command + " failed with exit code " + ended.exit() + ": "
                     + ended.output().strip());
         }
         return ended.output();
@@ -66,7 +66,7 @@ final class Shell {
             String output = new String(captured.apply(process).readAllBytes(), StandardCharsets.UTF_8);
             if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new ClusterException(command + " did not end within " + TIMEOUT.toSeconds() + " s");
+                throw new ClusterException(command + " did not finish within " + TIMEOUT.toSeconds() + " s");
             }
             return new Ended(process.exitValue(), output);
         } catch (IOException notStarted) {

@@ -66,7 +66,7 @@ public final class ThreadPause implements AutoCloseable {
         try {
             return connector.attach(arguments);
         } catch (IOException | IllegalConnectorArgumentsException refused) {
-            throw new ClusterException("no JVM can be paused at port " + port, refused);
+            throw new ClusterException("cannot attach to the JVM at port " + port + " to pause a thread", refused);
         }
     }
 

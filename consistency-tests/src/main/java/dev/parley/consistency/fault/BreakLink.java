@@ -72,7 +72,7 @@ public record BreakLink(Link link, Consumer<Link> interruption, int breaks, Dura
 
     @Override
     public String evidence(Cluster cluster) {
-        return restored.get() == 0 ? "" : "connected again " + restored + " times";
+        return restored.get() == 0 ? "" : "reconnected " + restored + " times";
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class Churn implements Fault {
             flushed += is.newest() - was.newest();
             merged += was.files() + is.newest() - was.newest() - is.files();
         }
-        return flushed > 0 && merged > 0 ? flushed + " tables written, " + merged + " merged away" : "";
+        return flushed > 0 && merged > 0 ? flushed + " tables written, " + merged + " removed by merges" : "";
     }
 
     @Override

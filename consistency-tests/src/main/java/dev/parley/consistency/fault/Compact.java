@@ -54,7 +54,7 @@ final class Compact implements Fault {
                                 == 410)
                         .map(Machine::name)
                         .collect(Collectors.joining(" "));
-        return names.isEmpty() ? "" : "nothing below " + compacted + " on " + names;
+        return names.isEmpty() ? "" : "revisions before " + compacted + " compacted on " + names;
     }
 
     /** A compaction cannot be undone. */

@@ -33,7 +33,7 @@ public final class DeposeLeader implements Fault {
     public String begin(Cluster same, Random random) {
         proof = "";
         if (!leads(leader)) {
-            throw new ClusterException("another server leads already");
+            throw new ClusterException("another ZooKeeper server is already the leader");
         }
         cluster.linksTo(leader).forEach(link -> link.cut(Link.Side.RESET, Link.Side.SILENT));
         cluster.linksFrom(leader).forEach(link -> link.cut(Link.Side.SILENT, Link.Side.RESET));
@@ -42,7 +42,7 @@ public final class DeposeLeader implements Fault {
                         .anyMatch(server -> server != leader && leads(server)),
                 Linked.DEPOSED_AFTER);
         if (elected && leads(leader)) {
-            proof = "two servers lead at once";
+            proof = "two servers act as leader at the same time";
         }
         return cluster.servers().get(leader).name();
     }

@@ -86,7 +86,7 @@ abstract class Disaster implements Fault {
                     () -> MachineProbe.isReady(machine)
                             && VoterChanges.votersSeenBy(machine).equals(all),
                     STEP_TIMEOUT,
-                    machine.name() + " was not ready with all nodes as voters");
+                    machine.name() + " did not become ready with all nodes as voters");
         }
     }
 

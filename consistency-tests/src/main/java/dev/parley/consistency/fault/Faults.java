@@ -29,69 +29,86 @@ public final class Faults {
     private static final Map<String, Entry> ENTRIES = new LinkedHashMap<>();
 
     static {
-        add("kill", "SIGKILL to a node, sometimes to a majority", () -> new ProcessFault(Signal.KILL, Targets.SOME));
-        add("kill-all", "SIGKILL to all nodes at once", () -> new ProcessFault(Signal.KILL, Targets.ALL));
-        add("pause", "SIGSTOP to a node, sometimes to a majority", () -> new ProcessFault(Signal.STOP, Targets.SOME));
-        add("stop", "SIGTERM to a node, sometimes to a majority", () -> new ProcessFault(Signal.TERM, Targets.SOME));
-        add("kill-in-flush", "SIGKILL to a node while it writes a table file", KillInFlush::new, Churn.SETTINGS);
+        add(
+                "kill",
+                "kills a node, or sometimes a majority (SIGKILL)",
+                () -> new ProcessFault(Signal.KILL, Targets.SOME));
+        add("kill-all", "kills all nodes at once (SIGKILL)", () -> new ProcessFault(Signal.KILL, Targets.ALL));
+        add(
+                "pause",
+                "pauses a node, or sometimes a majority (SIGSTOP)",
+                () -> new ProcessFault(Signal.STOP, Targets.SOME));
+        add(
+                "stop",
+                "stops a node gracefully, or sometimes a majority (SIGTERM)",
+                () -> new ProcessFault(Signal.TERM, Targets.SOME));
+        add("kill-in-flush", "kills a node while it writes a table file", KillInFlush::new, Churn.SETTINGS);
         add(
                 "kill-zookeeper",
-                "SIGKILL to the server that leads ZooKeeper, until another one does",
+                "kills the ZooKeeper leader, and waits for a new one to be elected",
                 () -> new LeaderFault(Leader.OF_ZOOKEEPER, Signal.KILL));
         add(
                 "pause-zookeeper",
-                "SIGSTOP to the server that leads ZooKeeper, until another one does",
+                "pauses the ZooKeeper leader until a new one is elected",
                 () -> new LeaderFault(Leader.OF_ZOOKEEPER, Signal.STOP));
         add(
                 "vanish-zookeeper",
-                "ZooKeeper's leader drops all packets for 12 s or more, during a large write",
+                "drops all packets of the ZooKeeper leader for 12 s or more, during a large write",
                 () -> new VanishingLeader(Duration.ofSeconds(12)));
         add(
                 "kill-leader",
-                "SIGKILL to the node that leads, until another one does",
+                "kills the leader node, and waits for a new one to be elected",
                 () -> new LeaderFault(Leader.OF_NODES, Signal.KILL));
         add(
                 "pause-leader",
-                "SIGSTOP to the node that leads, until another one does",
+                "pauses the leader node until a new one is elected",
                 () -> new LeaderFault(Leader.OF_NODES, Signal.STOP));
-        add("rolling-restart", "SIGTERM and start, one node after the other", RollingRestart::new);
-        add("partition", "any of the partitions below, at random", () -> new Partition(List.of(Shape.values())));
-        partition("one node alone", Shape.ONE);
-        partition("two halves", Shape.HALVES);
-        partition("every node is connected to a majority, no two nodes to the same one", Shape.RING);
-        partition("two halves, and one node that is connected to both", Shape.BRIDGE);
-        partition("one node receives nothing, and the others receive what it sends", Shape.ONE_WAY);
-        partition("one node without ZooKeeper's ports", Shape.ZOOKEEPER);
-        partition("one node without the HTTP port of the others", Shape.PEERS);
-        partition("connections reset on one side, silent on the other", Shape.RESET);
-        partition("ZooKeeper's leader receives nothing, and its followers are reset", Shape.LEADER_SILENT);
-        add("compact", "the history is compacted up to the newest revision", Compact::new);
-        add("slow", "connections between nodes are delayed and throttled", Slow::new);
-        add("shrink", "a node is removed, and comes back later", Shrink::new);
-        add("churn", "nodes with small memtables flush, merge and trim all the time", Churn::new, Churn.SETTINGS);
+        add("rolling-restart", "restarts the nodes gracefully, one at a time", RollingRestart::new);
+        add(
+                "partition",
+                "picks one of the network partitions below at random",
+                () -> new Partition(List.of(Shape.values())));
+        partition("isolates one node", Shape.ONE);
+        partition("splits the cluster into two halves", Shape.HALVES);
+        partition("connects each node to a different majority", Shape.RING);
+        partition("splits the cluster into two halves, with one node connected to both", Shape.BRIDGE);
+        partition("drops one node's incoming packets, but delivers its outgoing packets", Shape.ONE_WAY);
+        partition("blocks the ZooKeeper traffic of one node", Shape.ZOOKEEPER);
+        partition("blocks HTTP traffic between one node and the others", Shape.PEERS);
+        partition("resets connections on one side of a partition, and drops packets on the other", Shape.RESET);
+        partition(
+                "drops the ZooKeeper leader's incoming packets, and resets its followers' connections",
+                Shape.LEADER_SILENT);
+        add("compact", "compacts the history up to the latest revision", Compact::new);
+        add("slow", "delays and throttles the connections between nodes", Slow::new);
+        add("shrink", "removes a node, and adds it again later", Shrink::new);
+        add("churn", "makes nodes flush, merge and trim constantly, using small memtables", Churn::new, Churn.SETTINGS);
         add(
                 "wipe-beside-lagging",
-                "a node loses its ZooKeeper while another lags and the third is away",
+                "wipes a node's ZooKeeper data while a second node lags and the third is down",
                 WipeBesideLagging::new);
-        add("grow", "a node joins, and is removed again", Grow::new);
+        add("grow", "adds a node, and removes it again", Grow::new);
         add(
                 "membership",
-                "voters are promoted, demoted and replaced while nodes are killed and cut off",
+                "promotes, demotes and replaces voters while nodes are killed and isolated",
                 VoterChanges::new);
-        add("clock", "the wall clock of a node jumps by up to a day", ClockShift::new);
-        add("disk-full", "a node's disk is full", DiskFull::new);
-        add("wipe-tables", "a node loses its table files", () -> new DiskDamage(Damage.WIPE_TABLES));
+        add("clock", "shifts a node's wall clock by up to a day", ClockShift::new);
+        add("disk-full", "fills a node's disk", DiskFull::new);
+        add("wipe-tables", "deletes a node's table files", () -> new DiskDamage(Damage.WIPE_TABLES));
         add(
                 "wipe-zookeeper",
-                "a node loses the data of its ZooKeeper server",
+                "deletes the data of a node's ZooKeeper server",
                 () -> new DiskDamage(Damage.WIPE_ZOOKEEPER));
-        add("flip-chat", "nine bytes of a node's chat journal change", () -> new DiskDamage(Damage.FLIP_CHAT));
-        add("flip-byte", "one byte of a table file changes", () -> new DiskDamage(Damage.FLIP_BYTE));
+        add("flip-chat", "corrupts nine bytes of a node's chat journal", () -> new DiskDamage(Damage.FLIP_CHAT));
+        add("flip-byte", "corrupts one byte of a table file", () -> new DiskDamage(Damage.FLIP_BYTE));
         add(
                 "old-copy",
-                "a voter's directory is reverted to an earlier copy, and two histories meet",
+                "reverts a voter's data directory to an earlier copy, so that two histories conflict",
                 () -> new OldCopy(Signal.values()));
-        add("lost-majority", "a majority loses its disks, and a lagging survivor is recovered", LostMajority::new);
+        add(
+                "lost-majority",
+                "wipes the disks of a majority, and recovers the cluster from a lagging survivor",
+                LostMajority::new);
     }
 
     private Faults() {}

@@ -63,8 +63,8 @@ final class LeaderFault implements Fault {
     @Override
     public String begin(Cluster cluster, Random random) {
         hit = leader.find(cluster);
-        Machine machine =
-                hit.orElseThrow(() -> new ClusterException("nobody led within " + ELECTED_WITHIN.toSeconds() + " s"));
+        Machine machine = hit.orElseThrow(
+                () -> new ClusterException("no leader was elected within " + ELECTED_WITHIN.toSeconds() + " s"));
         signal.sendTo(machine);
         return machine.name();
     }
@@ -74,9 +74,8 @@ final class LeaderFault implements Fault {
     public String evidence(Cluster cluster) {
         return hit.filter(machine -> machine.state() != Machine.State.RUNNING)
                 .flatMap(machine -> leader.find(cluster)
-                        .map(next ->
-                                next.name() + " leads " + (leader == Leader.OF_ZOOKEEPER ? "ZooKeeper" : "the nodes")
-                                        + " in place of " + machine.name()))
+                        .map(next -> next.name() + " replaced " + machine.name() + " as the leader of "
+                                + (leader == Leader.OF_ZOOKEEPER ? "ZooKeeper" : "the cluster")))
                 .orElse("");
     }
 

@@ -62,7 +62,7 @@ public final class OldCopy extends Disaster {
         awaitOperations(NEW_OPERATIONS, Operation::ok);
 
         observeContact();
-        return reverted.name() + " reverted, " + Partition.names(witnesses) + " away by SIG" + signal;
+        return reverted.name() + " reverted, " + Partition.names(witnesses) + " taken down with SIG" + signal;
     }
 
     private void observeContact() {
@@ -111,7 +111,7 @@ public final class OldCopy extends Disaster {
                     .distinct()
                     .toList();
             journal().record(DisasterStep.EXTRACTED, new Json.Array(keys));
-            return "both histories took writes, and " + keys.size() + " keys were extracted";
+            return "both histories accepted writes, and " + keys.size() + " keys were extracted";
         } finally {
             rejoinEmpty(cluster, witnesses);
         }

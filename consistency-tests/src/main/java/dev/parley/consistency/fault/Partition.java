@@ -148,7 +148,7 @@ final class Partition implements Fault {
         Machine leader = members.stream()
                 .filter(Machine::leadsZooKeeper)
                 .findFirst()
-                .orElseThrow(() -> new ClusterException("no server of ZooKeeper leads"));
+                .orElseThrow(() -> new ClusterException("ZooKeeper has no leader"));
         List<Machine> followers =
                 members.stream().filter(machine -> machine != leader).toList();
         silence(leader, followers, RESET, ZOOKEEPER);

@@ -58,7 +58,7 @@ public final class ProcessFault implements Fault {
     public String evidence(Cluster cluster) {
         boolean silent = hit.stream()
                 .allMatch(machine -> machine.state() != Machine.State.RUNNING && !MachineProbe.isAlive(machine));
-        return silent && !hit.isEmpty() ? hit.size() + " silent" : "";
+        return silent && !hit.isEmpty() ? hit.size() + " not responding" : "";
     }
 
     @Override

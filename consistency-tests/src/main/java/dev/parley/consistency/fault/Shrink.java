@@ -36,7 +36,7 @@ final class Shrink implements Fault {
     @Override
     public String evidence(Cluster cluster) {
         return removed.filter(member -> Grow.anyAnswers(cluster, "GET", member, 404))
-                .map(member -> member.name() + " is no member")
+                .map(member -> member.name() + " is no longer a member")
                 .orElse("");
     }
 

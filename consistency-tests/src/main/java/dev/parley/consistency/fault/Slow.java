@@ -32,7 +32,7 @@ final class Slow implements Fault {
     @Override
     public String evidence(Cluster cluster) {
         long bytes = network.map(SlowNetwork::delayedBytes).orElse(0L);
-        return bytes == 0 ? "" : bytes + " bytes held back";
+        return bytes == 0 ? "" : bytes + " bytes delayed";
     }
 
     @Override

@@ -46,10 +46,11 @@ public final class WipeBesideLagging implements Fault {
     public String begin(Cluster cluster, Random random) {
         proof = "";
         if (!cluster.servers().isEmpty() || cluster.machines().size() != 3) {
-            throw new ClusterException("only three nodes with ZooKeeper embedded promise to bear this");
+            throw new ClusterException("this fault requires exactly three nodes with embedded ZooKeeper");
         }
         if (!MachineProbe.areReady(cluster.machines())) {
-            throw new ClusterException("not every node is ready, and only one may lose data at a time");
+            throw new ClusterException(
+                    "cannot wipe a node while another is not ready, because only one node may lose data at a time");
         }
         members.addAll(cluster.machines());
         Collections.shuffle(members, random);
@@ -68,7 +69,7 @@ public final class WipeBesideLagging implements Fault {
                 Polling.await(() -> MachineProbe.isAlive(wiped) && MachineProbe.isAlive(lagging), STARTED_WITHIN);
         proof = started && !files.equals("0") ? files + " files wiped" : "";
         meanwhile.accept(List.of(wiped, lagging));
-        return wiped.name() + " wiped, " + lagging.name() + " lags, " + away.name() + " away";
+        return wiped.name() + " wiped, " + lagging.name() + " lagging, " + away.name() + " down";
     }
 
     @Override

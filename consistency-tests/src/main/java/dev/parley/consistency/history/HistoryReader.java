@@ -92,7 +92,7 @@ public final class HistoryReader {
      */
     public static HistoryEvent event(String source, int line, int position, Json json) {
         if (!(json instanceof Json.Obj fields)) {
-            throw new MalformedHistoryException(source, line, "an event is an object, not " + quote(json));
+            throw new MalformedHistoryException(source, line, "an event must be an object, not " + quote(json));
         }
         String process = process(source, line, fields.get("process"));
         String f = fields.get("f").asText();
@@ -119,7 +119,7 @@ public final class HistoryReader {
             return process.plainText().equals(":nemesis") ? HistoryEvent.NEMESIS : process.plainText();
         }
         throw new MalformedHistoryException(
-                source, line, "field process is a whole number or \"nemesis\", not " + quote(process));
+                source, line, "field process must be a whole number or \"nemesis\", not " + quote(process));
     }
 
     private static HistoryEvent.Type type(String source, int line, Json type) {
@@ -128,7 +128,8 @@ public final class HistoryReader {
                 return known;
             }
         }
-        throw new MalformedHistoryException(source, line, "field type is invoke, ok, fail or info, not " + quote(type));
+        throw new MalformedHistoryException(
+                source, line, "field type must be invoke, ok, fail or info, not " + quote(type));
     }
 
     private static String quote(Json json) {

@@ -82,7 +82,7 @@ public record Operation(
         if (output instanceof Json.Array(List<Json> items)) {
             return items;
         }
-        throw malformed("the value of a " + f + " is a list, not " + output.text());
+        throw malformed("the value of a " + f + " must be a list, not " + output.text());
     }
 
     /** The expected and the new value of a compare-and-set. */
@@ -90,7 +90,8 @@ public record Operation(
         if (argument().items().size() == 2) {
             return argument().items();
         }
-        throw malformed("the value of a cas is [from, to], not " + argument().text());
+        throw malformed(
+                "the value of a cas must be [from, to], not " + argument().text());
     }
 
     /** The error for a checker to throw when it cannot read this operation. */

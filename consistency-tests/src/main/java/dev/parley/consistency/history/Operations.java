@@ -142,7 +142,7 @@ public final class Operations {
             case OK -> Outcome.OK;
             case FAIL -> Outcome.FAILED;
             case INFO -> Outcome.UNKNOWN;
-            case INVOKE -> throw new IllegalArgumentException("an invocation completes nothing");
+            case INVOKE -> throw new IllegalArgumentException("an invoke event cannot complete an operation");
         };
     }
 }

@@ -50,7 +50,7 @@ public final class JsonParser {
         try {
             Json value = value(tokens.nextToken());
             if (tokens.nextToken() != null) {
-                throw malformed("expected the end");
+                throw malformed("unexpected text after the value");
             }
             return value;
         } catch (JsonEOFException truncated) {

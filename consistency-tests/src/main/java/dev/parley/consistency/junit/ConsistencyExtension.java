@@ -65,7 +65,7 @@ public final class ConsistencyExtension implements BeforeEachCallback, AfterEach
      */
     public ConsistencyExtension workload(String name) {
         if (!Workloads.all().containsKey(name)) {
-            throw new IllegalArgumentException("there is no workload " + name + ", only "
+            throw new IllegalArgumentException("unknown workload " + name + "; known: "
                     + String.join(", ", Workloads.all().keySet()));
         }
         return new ConsistencyExtension(endpoints, name);
@@ -116,7 +116,7 @@ public final class ConsistencyExtension implements BeforeEachCallback, AfterEach
         tested.countDown();
         Verdict verdict = run.join().verdict();
         if (verdict.answer() != Validity.VALID) {
-            throw new AssertionError("the cluster is " + verdict.answer() + " by the workload " + workload + ": "
+            throw new AssertionError("the verdict is " + verdict.answer() + " for the workload " + workload + ": "
                     + verdict.findings().stream().map(Finding::sentence).collect(Collectors.joining("; ")));
         }
     }

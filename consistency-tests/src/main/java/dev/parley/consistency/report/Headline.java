@@ -9,8 +9,8 @@ final class Headline {
     static String of(Finding finding) {
         return switch (finding.kind()) {
             case "not-linearizable", "out-of-order", "stale", "missing", "not-a-chain" ->
-                "A client was told something that was not true at that time";
-            case "lost", "never-shown", "destroyed" -> "An acknowledged write is lost";
+                "A client received a result that was not correct at that time";
+            case "lost", "never-shown", "destroyed" -> "An acknowledged write was lost";
             case "phantom", "phantom-value", "unexpected", "shown-though-refused", "G1a" ->
                 "A client saw a value that nobody wrote, or whose write was refused";
             case "duplicate",
@@ -27,20 +27,20 @@ final class Headline {
                     "former-instance",
                     "two-instances",
                     "token-twice",
-                    "before-its-grant" -> "Two clients held a lock or led at the same time";
+                    "before-its-grant" -> "Two clients held the same lock or were leader at the same time";
             case "out-of-bounds", "wrong-total", "negative", "missing-account" ->
                 "A sum is wrong: a change was applied twice, in part or not at all";
             case "diverged", "incompatible-order", "differs", "events-differ" ->
                 "Two reads of the same state contradict each other";
-            case "wrong-snapshot", "wrong-layers" -> "A read does not show the state at the revision that it names";
-            case "damaged", "torn", "later" -> "A backup is damaged, or not the store at one revision";
+            case "wrong-snapshot", "wrong-layers" -> "A read does not match the state at the revision that it reports";
+            case "damaged", "torn", "later" -> "A backup is damaged, or is not a consistent snapshot";
             case "stalled" -> "A connected majority of the nodes stopped accepting writes";
             case "gave-up" -> "A client lost a lock, or stopped waiting for it, although the cluster was available";
-            case "stale-report", "outsider-counted" -> "A roll-out acted on a report that proved nothing";
+            case "stale-report", "outsider-counted" -> "A roll-out acted on an outdated or irrelevant health report";
             default ->
                 finding.kind().startsWith("G") || finding.kind().equals("lost-update")
                         ? "No serial order of the transactions explains what they read"
-                        : "A promise was broken";
+                        : "A guarantee was violated";
         };
     }
 }

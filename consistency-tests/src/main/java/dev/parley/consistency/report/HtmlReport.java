@@ -97,9 +97,9 @@ public final class HtmlReport {
 
     private String headline() {
         return switch (page.verdict().answer()) {
-            case VALID -> "No promise was broken";
+            case VALID -> "No guarantee was violated";
             case INVALID -> Headline.of(page.verdict().findings().getFirst());
-            case UNKNOWN -> "This run proves nothing";
+            case UNKNOWN -> "This run is inconclusive";
         };
     }
 
@@ -109,7 +109,7 @@ public final class HtmlReport {
                 .findFirst()
                 .orElse("");
         return switch (page.verdict().answer()) {
-            case VALID -> operations.size() + " operations in " + Math.round(seconds) + " s contradict no promise.";
+            case VALID -> operations.size() + " operations in " + Math.round(seconds) + " s violated no guarantee.";
             case INVALID -> first;
             case UNKNOWN -> "The check found no violation, but could not rule one out. " + first;
         };
@@ -220,8 +220,9 @@ public final class HtmlReport {
                 .map(event -> escape(event.fields().text()))
                 .collect(Collectors.joining("\n"));
         int more = events.size() - EVENTS_EMBEDDED;
-        return "<p>Beside this page is <a href=\"history.jsonl\">history.jsonl</a>, which <code>parley consistency check</code> judges again.</p>"
-                + "<details><summary>" + events.size() + " events</summary><pre class=\"raw\">" + lines
+        return "<p>The full history is in <a href=\"history.jsonl\">history.jsonl</a>. You can check it again"
+                + " with <code>parley consistency check</code>.</p><details><summary>" + events.size()
+                + " events</summary><pre class=\"raw\">" + lines
                 + (more > 0 ? "\n… " + more + " more in history.jsonl" : "") + "</pre></details>";
     }
 }

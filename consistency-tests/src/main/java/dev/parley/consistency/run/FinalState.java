@@ -30,7 +30,7 @@ final class FinalState {
         Optional<Long> revision = revision();
         if (revision.isEmpty()) {
             return Verdict.unknown(new Finding(
-                    "not-recovered", "", "No node answered a linearizable read after everything had healed."));
+                    "not-recovered", "", "No node responded to a linearizable read after all faults had ended."));
         }
         Map<String, Contents> contents = new LinkedHashMap<>();
         for (NodeClient node : nodes) {
@@ -39,8 +39,8 @@ final class FinalState {
                 return Verdict.unknown(new Finding(
                         "not-recovered",
                         "",
-                        "Node " + node.name() + " did not show its content at revision " + revision.get()
-                                + " after everything had healed."));
+                        "Node " + node.name() + " did not return its content at revision " + revision.get()
+                                + " after all faults had ended."));
             }
             contents.put(node.name(), content.get());
             Map<String, Json> fields = new LinkedHashMap<>();

@@ -53,7 +53,8 @@ public record Plan(
         faults = List.copyOf(faults);
         apis = List.copyOf(apis);
         if (clients < 1 || rate < 1 || time.isNegative() || !timeout.isPositive()) {
-            throw new IllegalArgumentException("timeout, clients and rate of a run must be more than 0");
+            throw new IllegalArgumentException(
+                    "the timeout, the number of clients and the rate must be greater than 0");
         }
     }
 }

@@ -61,9 +61,8 @@ record Recovery(TestContext context) {
                         "not-recovered",
                         "",
                         "Node " + machine.name()
-                                + (machine.state() == Machine.State.DOWN ? " ended by itself" : " was not ready")
-                                + " within " + TestContext.READY_WITHIN.toSeconds()
-                                + " s after everything had healed."))
+                                + (machine.state() == Machine.State.DOWN ? " exited unexpectedly" : " was not ready")
+                                + " within " + TestContext.READY_WITHIN.toSeconds() + " s after all faults had ended."))
                 .toList();
         return new Verdict(missing.isEmpty() ? Validity.VALID : Validity.UNKNOWN, missing, Map.of());
     }

@@ -95,11 +95,11 @@ public final class RunFiles {
         facts.put("cluster", outcome.cluster());
         facts.put("workload", plan.name());
         facts.put("faults", plan.faults().isEmpty() ? "none" : String.join(", ", plan.faults()));
-        facts.put("clients", plan.clients() + ", " + plan.rate() + " operations a second together");
+        facts.put("clients", plan.clients() + ", " + plan.rate() + " operations per second in total");
         facts.put(
                 "time",
                 (plan.time().isZero() ? "" : plan.time().toSeconds() + " s, ")
-                        + outcome.took().toSeconds() + " s with start, healing and check");
+                        + outcome.took().toSeconds() + " s, including startup, recovery and checking");
         facts.put("seed", Long.toString(plan.seed()));
         String title = plan.name()
                 + (plan.faults().isEmpty() ? " without faults" : " with " + String.join(", ", plan.faults()));

@@ -40,7 +40,7 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
 
     private Cluster containers(int count, Map<String, String> settings, boolean secure) {
         if (!DockerEngine.answers()) {
-            throw new ClusterException("no Docker engine answers");
+            throw new ClusterException("this run needs containers, but Docker is not available");
         }
         return new Docker(
                 new Docker.Kind(build.image(), count, 0, withDefaults(settings), false, false, secure, build.overlay()),

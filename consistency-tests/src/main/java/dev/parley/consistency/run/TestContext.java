@@ -147,11 +147,11 @@ public final class TestContext implements AutoCloseable {
         }
         Reply reply = MachineProbe.ask(machine, "GET", "/readyz");
         if (reply.status() == 0) {
-            return machine.name() + " does not answer";
+            return machine.name() + " does not respond";
         }
         return reply.status() == 200
                 ? machine.name() + " is ready"
-                : machine.name() + " answers " + reply.json().text();
+                : machine.name() + " responds with " + reply.json().text();
     }
 
     /** @throws ClusterException that begins with the complaint, when the condition does not become true in time */
@@ -185,7 +185,7 @@ public final class TestContext implements AutoCloseable {
     public void prepare() {
         awaitReady();
         if (!Polling.attempt(PREPARE_ATTEMPTS, () -> workload.prepare(workedThrough()))) {
-            throw new ClusterException("the cluster did not take the first writes of the workload");
+            throw new ClusterException("the cluster did not accept the initial writes of the workload");
         }
     }
 
@@ -194,7 +194,8 @@ public final class TestContext implements AutoCloseable {
         long end = System.nanoTime() + READY_WITHIN.toNanos();
         for (int succeeded = 0; succeeded < count; ) {
             if (System.nanoTime() - end > 0) {
-                throw new ClusterException(through.name() + " took only " + succeeded + " of " + count + " operations");
+                throw new ClusterException(
+                        through.name() + " accepted only " + succeeded + " of " + count + " operations");
             }
             Call call = workload.next(0, random);
             boolean done = clients.perform(call, client(through)).type() == HistoryEvent.Type.OK;

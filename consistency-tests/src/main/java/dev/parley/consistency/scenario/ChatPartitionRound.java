@@ -76,7 +76,7 @@ record ChatPartitionRound(Path directory) implements Round {
                                 context.pause(Duration.ZERO, Duration.ofSeconds(1));
                                 machine.kill();
                                 machine.start();
-                                evidence.add(machine.name() + " killed meanwhile");
+                                evidence.add(machine.name() + " killed during the partition");
                             }
                             chat.awaitReady();
                             chat.clients().stop();
@@ -104,7 +104,8 @@ record ChatPartitionRound(Path directory) implements Round {
         String proof = partition.evidence(context.cluster());
         partition.end(context.cluster());
         context.healed();
-        String result = alone + " alone with " + posts.there() + " messages, the others with " + posts.elsewhere();
+        String result = alone + " accepted " + posts.there() + " messages while isolated, and the other nodes accepted "
+                + posts.elsewhere();
         if (proof.isEmpty() || !posts.areFarApart()) {
             throw new ClusterException(result + ": " + (proof.isEmpty() ? "no packets dropped" : proof));
         }

@@ -86,7 +86,7 @@ final class ChatRound implements Round {
                     () -> earlier.merge(room, room.read(context.nodes().getFirst()), (old, now) -> now)
                             instanceof ChatRoom.Shown.History,
                     COMPLETE_WITHIN,
-                    "the room " + room.name() + " was not shown");
+                    "the chat room " + room.name() + " could not be read");
         }
         return String.join(": ", evidence);
     }
@@ -98,8 +98,8 @@ final class ChatRound implements Round {
             if (!Polling.await(() -> room.read(node).equals(messages), COMPLETE_WITHIN)) {
                 context.reportViolation(
                         "diverged",
-                        "Node " + node.name() + " does not show the messages of the room " + room.name()
-                                + " any more that it showed at the end of an earlier round.");
+                        "Node " + node.name() + " no longer returns the same messages for the room " + room.name()
+                                + " as at the end of an earlier round.");
             }
         }));
     }

@@ -74,8 +74,8 @@ final class ClusterEventLists {
         List<ClusterEvent> first = lists.values().iterator().next();
         lists.forEach((node, list) -> {
             if (!list.equals(first)) {
-                violations.add(node + " lists other events than "
-                        + lists.keySet().iterator().next() + ": " + list + " and " + first);
+                violations.add(node + " and " + lists.keySet().iterator().next() + " list different events: " + list
+                        + " and " + first);
             }
         });
         Map<String, Integer> times = new TreeMap<>();
@@ -91,15 +91,16 @@ final class ClusterEventLists {
             }
         });
         if (byName.getOrDefault("node_joined", 0) != processes) {
-            violations.add(processes + " processes ran, " + byName.getOrDefault("node_joined", 0) + " joined.");
+            violations.add(processes + " node processes were started, but there are "
+                    + byName.getOrDefault("node_joined", 0) + " node_joined events.");
         }
         if (byName.getOrDefault("node_left", 0) != processes - alive.size()) {
-            violations.add((processes - alive.size()) + " processes are gone, " + byName.getOrDefault("node_left", 0)
-                    + " left.");
+            violations.add((processes - alive.size()) + " node processes have exited, but there are "
+                    + byName.getOrDefault("node_left", 0) + " node_left events.");
         }
         alive.stream()
                 .filter(process -> times.containsKey("node_left " + process))
-                .forEach(process -> violations.add(process + " runs, and is listed as gone."));
+                .forEach(process -> violations.add(process + " is still running, but has a node_left event."));
         return violations;
     }
 }

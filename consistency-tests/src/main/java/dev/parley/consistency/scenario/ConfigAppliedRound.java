@@ -34,7 +34,7 @@ final class ConfigAppliedRound implements Round {
         for (int applied = 0; applied < CHANGES; ) {
             if (values++ == last) {
                 throw new ClusterException(
-                        "all members applied only " + applied + " of " + ATTEMPTS_MAX + " changes in time");
+                        "only " + applied + " of " + ATTEMPTS_MAX + " changes were applied by all members in time");
             }
             String path = PREFIX + values % PATHS;
             NodeClient node = nodes.get((int) (values % nodes.size()));
@@ -47,33 +47,33 @@ final class ConfigAppliedRound implements Round {
                     context.reportViolation(
                             "not-applied", "Not all members had acknowledged " + path + ": " + reply.text());
                 }
-                nodes.forEach(member -> verify(context, member, path, "at once"));
+                nodes.forEach(member -> verify(context, member, path, "immediately after the change"));
             }
         }
         Machine target = context.anyMachine();
         target.kill();
         if (MachineProbe.isAlive(target)) {
-            throw new ClusterException(target.name() + " answers although it was killed");
+            throw new ClusterException(target.name() + " still responds although it was killed");
         }
         context.healed();
         target.start();
         context.awaitReady(target);
-        acknowledged.keySet().forEach(path -> verify(context, context.client(target), path, "when it was ready again"));
-        return CHANGES + " changes applied by all, " + target.name() + " silent";
+        acknowledged.keySet().forEach(path -> verify(context, context.client(target), path, "after its restart"));
+        return CHANGES + " changes applied by all members, " + target.name() + " killed";
     }
 
     private void verify(TestContext context, NodeClient node, String path, String when) {
         Reply reply = node.send("GET", "/v1/config/" + path + "?consistency=stale");
         if (reply.status() != 200 && reply.status() != 404) {
-            throw new ClusterException(node.name() + " did not answer a stale read " + when);
+            throw new ClusterException(node.name() + " did not respond to a stale read " + when);
         }
         long expected = acknowledged.getOrDefault(path, 0L);
         long value = reply.status() == 200 ? reply.json().asLong(0) : 0;
         if (value < expected) {
             context.reportViolation(
                     "stale",
-                    node.name() + " showed " + value + " in " + path + " " + when + ", and all had applied " + expected
-                            + ".");
+                    node.name() + " returned " + value + " for " + path + " " + when
+                            + ", although all members had applied " + expected + ".");
         }
     }
 }

@@ -61,7 +61,8 @@ final class ConfigWatchRound implements Round {
             changes.join();
             int needed = sessions.join();
             compare(context, others.getFirst());
-            return watched.name() + " silent, " + (seen.size() - before) + " changes seen in " + needed + " sessions";
+            return watched.name() + " killed, " + (seen.size() - before) + " changes received in " + needed
+                    + " watch sessions";
         }
     }
 
@@ -69,7 +70,7 @@ final class ConfigWatchRound implements Round {
         context.pause(Duration.ofMillis(500), Duration.ofSeconds(2));
         watched.kill();
         if (MachineProbe.isAlive(watched)) {
-            throw new ClusterException(watched.name() + " answers although it was killed");
+            throw new ClusterException(watched.name() + " still responds although it was killed");
         }
         context.pause(Duration.ofMillis(200), Duration.ofSeconds(3));
         context.healed();
@@ -128,7 +129,7 @@ final class ConfigWatchRound implements Round {
 
     private void compare(TestContext context, NodeClient node) {
         List<Change> history = ConfigHistory.read(node, PREFIX)
-                .orElseThrow(() -> new ClusterException(node.name() + " did not show the history"))
+                .orElseThrow(() -> new ClusterException(node.name() + " did not return the history"))
                 .stream()
                 .map(item -> Change.of(item, item.get("revision")))
                 .toList();
@@ -141,7 +142,7 @@ final class ConfigWatchRound implements Round {
             if (!shown.equals(expected)) {
                 context.reportViolation(
                         "wrong-change",
-                        "The watcher's change " + (i + 1) + " was " + shown + ", in the history it is " + expected
+                        "The watcher received " + shown + " as change " + (i + 1) + ", but the history has " + expected
                                 + ".");
                 return;
             }

@@ -116,24 +116,24 @@ final class FileDamageRound implements Round {
         if (!found.isEmpty()) {
             if (found.stream().noneMatch(each -> each.get("file").equals(Json.of(done.name())))) {
                 context.reportViolation(
-                        "wrong-file", "A scrub names " + found + ", and it was " + done + " that had changed.");
+                        "wrong-file", "A scrub reported " + found + ", but the corruption was in " + done + ".");
             }
             context.await(
                     () -> damaged(context, machine).stream()
                             .allMatch(each -> each.get("repaired").isTrue()),
                     SCRUBBED_WITHIN,
-                    done + " was found and not repaired");
+                    done + " was detected as corrupt, but not repaired");
             context.awaitReady();
             found = scrub(context, machine);
         }
         if (setAside(machine) == done.setAside()) {
-            context.reportViolation("unnoticed", "Neither reads nor a scrub noticed that " + done + " had changed.");
+            context.reportViolation("unnoticed", "Neither reads nor a scrub detected that " + done + " was corrupt.");
         }
         Json digest = scrubbed(context, machine).get("digest");
         if (!found.isEmpty() || !digest.equals(Json.of("matches"))) {
             context.reportViolation(
                     "not-repaired",
-                    "After " + done + " was repaired a scrub still finds " + found + ", and says of the digest: "
+                    "After " + done + " was repaired, a scrub still reports " + found + ", with this digest result: "
                             + digest.text());
         }
     }
@@ -150,13 +150,13 @@ final class FileDamageRound implements Round {
                 if (!own.get().digest().equals(other.get().digest())) {
                     context.reportViolation(
                             "diverged",
-                            "After a byte had changed, " + machine.name() + " differs from another node: "
+                            "After a byte was corrupted, " + machine.name() + " differs from another node: "
                                     + own.get().difference(other.get()) + ".");
                 }
                 return;
             }
         }
-        throw new ClusterException(machine.name() + " did not list what it holds");
+        throw new ClusterException(machine.name() + " did not list its keys");
     }
 
     /** Runs a scrub and returns what it found to be damaged. */
@@ -164,11 +164,11 @@ final class FileDamageRound implements Round {
         context.await(
                 () -> MachineProbe.status(machine, "POST", "/v1/scrub") == 202,
                 SCRUBBED_WITHIN,
-                machine.name() + " began no scrub");
+                machine.name() + " did not start a scrub");
         context.await(
                 () -> scrubbed(context, machine).get("running").equals(Json.of(false)),
                 SCRUBBED_WITHIN,
-                machine.name() + " ended no scrub");
+                machine.name() + " did not finish its scrub");
         return damaged(context, machine);
     }
 

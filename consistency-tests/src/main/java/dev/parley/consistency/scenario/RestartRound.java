@@ -58,14 +58,15 @@ final class RestartRound implements Round {
             context.await(
                     () -> isAway(other),
                     ENDED_AFTER.multipliedBy(2),
-                    other.name() + " did not see " + restarted + " away");
+                    other.name() + " did not report " + restarted + " as away");
         } else if (isAway(other)) {
-            throw new ClusterException(restarted + " was away before it could be started");
+            throw new ClusterException(restarted + " lost its session before it could be restarted");
         }
         context.healed();
         target.start();
         restarts++;
-        return restarted + (early ? " started while its session lived" : " started after its session had ended");
+        return restarted
+                + (early ? " restarted before its session expired" : " restarted after its session had expired");
     }
 
     @Override
@@ -77,13 +78,14 @@ final class RestartRound implements Round {
             if (!Polling.await(() -> members(node, "state").equals(expected), LISTED_WITHIN)) {
                 context.reportViolation(
                         "wrong-members",
-                        node.name() + " lists members " + members(node, "state") + " " + LISTED_WITHIN.toSeconds()
-                                + " s after the old session of " + restarted + " has ended.");
+                        node.name() + " still lists the members " + members(node, "state") + ", "
+                                + LISTED_WITHIN.toSeconds() + " s after the old session of " + restarted + " expired.");
             }
             String now = members(node, "incarnation").getOrDefault(restarted, "");
             if (now.isEmpty() || now.equals(before.get(restarted))) {
                 context.reportViolation(
-                        "wrong-members", node.name() + " lists " + restarted + " as the process that was killed.");
+                        "wrong-members",
+                        node.name() + " still lists the killed process of " + restarted + " as a member.");
             }
         }
         if (!Polling.await(() -> violations(context).isEmpty(), LISTED_WITHIN)) {

@@ -96,7 +96,7 @@ record RolloutRound(int clients, Duration within) implements Round {
             Machine leader = machines.stream()
                     .filter(RolloutRound::leads)
                     .findFirst()
-                    .orElseThrow(() -> new ClusterException("nobody leads"));
+                    .orElseThrow(() -> new ClusterException("the cluster has no leader"));
             NodeClient other = context.nodes().get((machines.indexOf(leader) + 1) % machines.size());
             CompletableFuture<Void> killed = CompletableFuture.runAsync(leader::kill, threads);
             long acknowledged = reject(other, given.getFirst());
@@ -109,12 +109,13 @@ record RolloutRound(int clients, Duration within) implements Round {
             judge(context, all, next, former);
             long millis = Math.max(0, (last - acknowledged) / 1_000_000);
             if (!back || millis > within.toMillis()) {
-                context.reportViolation("too-late", "The last client had its former value after " + millis + " ms.");
+                context.reportViolation(
+                        "too-late", "The last client took " + millis + " ms to revert to its previous value.");
             }
             context.healed();
             leader.start();
-            return given.size() + " of " + clients + " clients had it, the last one for " + millis
-                    + " ms after the rejection, while " + leader.name() + " died";
+            return given.size() + " of " + clients + " clients received the new value; the last one reverted " + millis
+                    + " ms after the rejection, while " + leader.name() + " was killed";
         } finally {
             over.set(true);
             streams.close();
@@ -134,7 +135,7 @@ record RolloutRound(int clients, Duration within) implements Round {
                 "{\"changes\":[{\"path\":\"" + PATH + "\",\"value\":" + value + "}],\"stages\":[{\"percent\":" + PERCENT
                         + ",\"for\":\"1h\"}]}");
         if (!begun.success()) {
-            throw new ClusterException("the roll-out did not begin: " + begun.describe() + " " + begun.text());
+            throw new ClusterException("the roll-out did not start: " + begun.describe() + " " + begun.text());
         }
     }
 
@@ -157,7 +158,7 @@ record RolloutRound(int clients, Duration within) implements Round {
                 quietSince = System.nanoTime();
                 given = now;
             } else if (given.isEmpty() && System.nanoTime() - quietSince > PATIENCE.toNanos()) {
-                throw new ClusterException("no client was told of the new value");
+                throw new ClusterException("no client received the new value");
             }
         }
         return given;
@@ -174,12 +175,17 @@ record RolloutRound(int clients, Duration within) implements Round {
     private void judge(TestContext context, List<Client> all, long next, long former) {
         long given = all.stream().filter(client -> !client.seen.isEmpty()).count();
         if (given * 100 > 3L * PERCENT * clients + 500) {
-            context.reportViolation("beyond-the-stage", given + " of " + clients + " clients had the value.");
+            context.reportViolation(
+                    "beyond-the-stage",
+                    given + " of " + clients + " clients received the new value, which is more than the stage allows.");
         }
         for (Client client : all) {
             List<Long> values = client.seen.stream().map(Seen::value).toList();
             if (!values.isEmpty() && !values.equals(List.of(next, former))) {
-                context.reportViolation("wrong-change", client.name() + " was told of " + values + ".");
+                context.reportViolation(
+                        "wrong-change",
+                        client.name() + " received the values " + values + " instead of " + List.of(next, former)
+                                + ".");
             }
         }
     }

@@ -46,7 +46,7 @@ final class ScriptedSetups {
             context.step("many writes", () -> context.perform("add", 500, node));
             long before = number(context, node, "log_bytes", Long.MAX_VALUE);
             context.step(
-                    "the log is trimmed, perhaps",
+                    "wait for a possible trim of the log",
                     () -> Polling.await(
                             () -> number(context, node, "log_bytes", Long.MAX_VALUE) < before, Duration.ofSeconds(10)));
             long acknowledged = number(context, node, "revision", 0);
@@ -55,7 +55,7 @@ final class ScriptedSetups {
                 node.start();
             });
             boolean stuck = awaitReadyOrStuck(context, node);
-            String after = "After SIGKILL, with its disk as it was, " + node.name();
+            String after = "After a SIGKILL that left its disk intact, " + node.name();
             Json problem = context.status(node).get("problem");
             long revision = number(context, node, "revision", acknowledged);
             if (!problem.isNull()) {
@@ -63,7 +63,8 @@ final class ScriptedSetups {
             } else if (stuck && revision < acknowledged) {
                 context.reportViolation(
                         "lost",
-                        after + " stays at revision " + revision + ", and had acknowledged " + acknowledged + ".");
+                        after + " remains at revision " + revision + ", although it had acknowledged revision "
+                                + acknowledged + ".");
             } else if (!context.read(node)) {
                 throw new ClusterException(node.name() + " neither serves nor reports a problem");
             }
@@ -142,8 +143,8 @@ final class ScriptedSetups {
             context.awaitReady();
             context.step("all three agree", () -> context.perform("add", 30, wiped));
             context.step(lagging.name() + " lags", lagging::kill);
-            context.step("the others go on", () -> context.perform("add", 40, wiped));
-            context.step(away.name() + " is away, " + wiped.name() + " loses its ZooKeeper", () -> {
+            context.step("the other nodes continue", () -> context.perform("add", 40, wiped));
+            context.step(away.name() + " is down, " + wiped.name() + " loses its ZooKeeper data", () -> {
                 away.kill();
                 wiped.kill();
                 wiped.onDisk("rm -rf zookeeper");
@@ -170,7 +171,7 @@ final class ScriptedSetups {
         return new Setup(cluster, context -> {
             context.awaitReady();
             context.step("all three agree", () -> context.perform("add", 10, edited));
-            context.step(edited.name() + " restarts with other peers", () -> {
+            context.step(edited.name() + " restarts with a different list of peers", () -> {
                 edited.stop();
                 cluster.dropOtherPeers(edited);
                 edited.start();
@@ -196,14 +197,14 @@ final class ScriptedSetups {
             old.start();
             context.awaitReady(old);
             context.step("writes", () -> context.perform("add", 40, old));
-            context.step("ZooKeeper forgets everything", () -> {
+            context.step("ZooKeeper loses all data", () -> {
                 old.kill();
                 zookeeper.kill();
                 zookeeper.onDisk("rm -rf data/version-2");
                 zookeeper.start();
                 cluster.awaitServing();
             });
-            context.step(old.name() + " starts, and a new node", () -> {
+            context.step(old.name() + " and a new node start", () -> {
                 startAndAwaitAnswer(old);
                 Polling.await(
                         () -> context.isReady(old)
@@ -238,13 +239,13 @@ final class ScriptedSetups {
             context.await(
                     () -> context.status(writer).get("role").equals(Json.of("leader")),
                     Duration.ofSeconds(20),
-                    writer.name() + " did not lead");
+                    writer.name() + " did not become the leader");
             waiter.start();
             context.awaitReady(waiter);
             context.perform("add", 5, writer);
             context.read(waiter);
             CompletableFuture<Reply> change = awaitChange(waiter, put(context, writer, "1"));
-            context.step("nothing happens", () -> Polling.await(change::isDone, Duration.ofSeconds(4)));
+            context.step("the cluster is idle", () -> Polling.await(change::isDone, Duration.ofSeconds(4)));
             context.step(waiter.name() + " is cut off", () -> {
                 link.cut(Link.Side.RESET, Link.Side.RESET);
                 Polling.await(() -> !context.isConnected(waiter), Duration.ofSeconds(10));
@@ -259,8 +260,7 @@ final class ScriptedSetups {
                 // The link shows it, because a request to the node could make it read the log.
                 long made = link.made();
                 link.mend();
-                context.await(
-                        () -> link.made() > made, Duration.ofSeconds(30), waiter.name() + " did not connect again");
+                context.await(() -> link.made() > made, Duration.ofSeconds(30), waiter.name() + " did not reconnect");
             });
             requireChange(context, change);
         });
@@ -296,9 +296,8 @@ final class ScriptedSetups {
         } catch (TimeoutException notNotified) {
             context.reportViolation(
                     "not-notified",
-                    "A client that waited for a change did not get it within " + NOTIFIED_WITHIN.toSeconds()
-                            + " s after its node was connected again, although the write had been acknowledged"
-                            + " before.");
+                    "A waiting client did not receive a change within " + NOTIFIED_WITHIN.toSeconds()
+                            + " s after its node reconnected, although the write had already been acknowledged.");
         } catch (ExecutionException failed) {
             throw new ClusterException("the waiting client failed", failed);
         }

@@ -106,7 +106,7 @@ final class Setups {
             int leader = IntStream.range(0, 3)
                     .filter(server -> cluster.mode(server).equals("leader"))
                     .findFirst()
-                    .orElseThrow(() -> new ClusterException("no server of ZooKeeper leads"));
+                    .orElseThrow(() -> new ClusterException("ZooKeeper has no leader"));
             cluster.node((leader + 1) % 3, Link.Delay.NONE, QUIET);
             cluster.node(leader, Link.Delay.NONE, QUIET);
             return Setup.disturbed(cluster, "depose-leader", new DeposeLeader(cluster, leader));

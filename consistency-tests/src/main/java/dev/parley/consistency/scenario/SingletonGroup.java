@@ -55,7 +55,7 @@ final class SingletonGroup {
             context.await(
                     () -> Heartbeats.register(node, name, interval), SETTLED_WITHIN, name + " was not registered");
         }
-        context.await(() -> running(node).size() == size, SETTLED_WITHIN, "not all singletons ran");
+        context.await(() -> running(node).size() == size, SETTLED_WITHIN, "not all singletons started");
         homes = nodes(running(node));
         if (Set.copyOf(homes.values()).size() != context.nodes().size()) {
             throw new ClusterException("not every node runs singletons: " + homes);
@@ -102,7 +102,7 @@ final class SingletonGroup {
         context.await(
                 () -> nodes(running(node)).equals(homes),
                 SETTLED_WITHIN,
-                "not all singletons ran again where they did");
+                "not all singletons returned to their original nodes");
         for (String name : homes.keySet()) {
             List<Write> heartbeats = new ArrayList<>();
             Optional.ofNullable(lastHeartbeats.get(name)).ifPresent(heartbeats::add);

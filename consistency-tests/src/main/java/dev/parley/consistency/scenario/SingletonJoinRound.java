@@ -33,8 +33,8 @@ record SingletonJoinRound(SingletonGroup group) implements Round {
                 .mapToLong(old -> SingletonGroup.countOn(old.name(), moved))
                 .sum();
         long joined = moved.size() - disturbed;
-        String result = "of " + group.size() + " singletons " + joined + " moved to the fourth node, and " + disturbed
-                + " others were placed anew";
+        String result = joined + " of " + group.size() + " singletons moved to the fourth node, and " + disturbed
+                + " others were reassigned";
         if (Math.abs(joined - group.size() / 4) > group.size() * 15 / 200 || disturbed > 0) {
             context.reportViolation("unfair", "After a node had joined, " + result + ".");
         }
@@ -56,7 +56,7 @@ record SingletonJoinRound(SingletonGroup group) implements Round {
                     return System.nanoTime() - since.get() > STILL.toNanos();
                 },
                 SingletonGroup.SETTLED_WITHIN,
-                "singletons went on moving");
+                "the placement of singletons did not stabilize");
         return seen;
     }
 

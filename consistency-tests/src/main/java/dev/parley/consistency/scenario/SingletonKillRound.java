@@ -28,7 +28,7 @@ record SingletonKillRound(SingletonGroup group, Duration elsewhereWithin) implem
         context.await(
                 () -> group.runsWithout(target.name(), survivor),
                 SingletonGroup.SETTLED_WITHIN,
-                "not all singletons of " + target.name() + " ran elsewhere");
+                "not all singletons of " + target.name() + " moved to other nodes");
         Duration took = Duration.ofNanos(System.nanoTime() - killed);
         Map<String, Place> after = group.running(survivor);
         long moved = before.entrySet().stream()
@@ -38,14 +38,14 @@ record SingletonKillRound(SingletonGroup group, Duration elsewhereWithin) implem
         if (took.compareTo(elsewhereWithin) > 0) {
             context.reportViolation(
                     "late",
-                    "All " + group.size() + " singletons ran without " + target.name() + " only " + took.toMillis()
-                            + " ms after it was killed.");
+                    "After " + target.name() + " was killed, it took " + took.toMillis() + " ms until all "
+                            + group.size() + " singletons were running again.");
         }
         context.healed();
         target.start();
-        return target.name() + (ledZooKeeper ? ", which led ZooKeeper," : "") + " killed with "
-                + SingletonGroup.countOn(target.name(), before) + " singletons, all " + group.size() + " ran after "
-                + took.toMillis() + " ms, " + moved + " others were placed anew";
+        return target.name() + (ledZooKeeper ? ", the ZooKeeper leader," : "") + " killed with "
+                + SingletonGroup.countOn(target.name(), before) + " singletons; all " + group.size()
+                + " were running after " + took.toMillis() + " ms, and " + moved + " others were reassigned";
     }
 
     @Override

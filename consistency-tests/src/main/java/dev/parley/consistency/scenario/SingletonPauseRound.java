@@ -82,7 +82,7 @@ final class SingletonPauseRound implements Round {
         Machine target = context.cluster().machines().stream()
                 .filter(machine -> machine.name().equals(owner))
                 .findFirst()
-                .orElseThrow(() -> new ClusterException(program + " runs nowhere"));
+                .orElseThrow(() -> new ClusterException(program + " is not running on any node"));
         NodeClient survivor = context.survivorOf(target);
         long singletons = SingletonGroup.countOn(target.name(), group.running(survivor));
         int programs = lives(program).size();
@@ -94,7 +94,7 @@ final class SingletonPauseRound implements Round {
                     () -> group.runsWithout(target.name(), survivor)
                             && lives(program).size() > programs,
                     SingletonGroup.SETTLED_WITHIN,
-                    "not everything of " + target.name() + " ran elsewhere");
+                    "not all processes of " + target.name() + " moved to other nodes");
             if (signal == Signal.STOP) {
                 LockSupport.parkNanos(Math.max(0, SESSION.multipliedBy(3).toNanos() - (System.nanoTime() - begun)));
             }
@@ -105,8 +105,8 @@ final class SingletonPauseRound implements Round {
         List<Life> lives = List.copyOf(lives(program).values());
         long gap = lives.getLast().firstMillis() - lives.get(lives.size() - 2).lastMillis();
         return target.name() + (signal == Signal.STOP ? " paused" : " killed") + " with " + singletons
-                + " singletons; the next program of " + program + " began " + gap
-                + " ms after the last sign of the former one";
+                + " singletons; the new instance of " + program + " started " + gap
+                + " ms after the last heartbeat of the previous one";
     }
 
     private static boolean start(NodeClient node, String name) {
@@ -142,7 +142,8 @@ final class SingletonPauseRound implements Round {
                         lives.get(next - 1).lastMillis() - lives.get(next).firstMillis();
                 if (overlap > 0) {
                     context.reportViolation(
-                            "two-instances", "Two programs of " + program(i) + " ran at once, for " + overlap + " ms.");
+                            "two-instances",
+                            "Two instances of " + program(i) + " ran at the same time for " + overlap + " ms.");
                 }
             }
         }

@@ -28,47 +28,47 @@ public final class Soaks {
     private static final Duration DOWN_MAX = Duration.ofSeconds(4);
 
     private static final List<Soak> ALL = List.of(
-            soak("kill-one", "SIGKILL to any one of three nodes", 20, bed -> kill(bed, Targets.ONE)),
-            soak("kill-all", "SIGKILL to all three nodes at once", 20, bed -> kill(bed, Targets.ALL)),
+            soak("kill-one", "kills one of three nodes", 20, bed -> kill(bed, Targets.ONE)),
+            soak("kill-all", "kills all three nodes at once", 20, bed -> kill(bed, Targets.ALL)),
             new Soak(
                     "kill-in-flush",
-                    "SIGKILL to a node in the middle of a flush or merge",
+                    "kills a node in the middle of a flush or merge",
                     20,
                     Ability.PROCESS,
                     LARGE_VALUES,
                     bed -> new Start(bed.nodes(3, Churn.SETTINGS), new FaultRound(KillInFlush::new, 8, Duration.ZERO))),
             soak(
                     "zookeeper-under-load",
-                    "ZooKeeper's sessions end, its connections are reset, its leader is killed or paused",
+                    "expires ZooKeeper sessions, resets its connections, and kills or pauses its leader",
                     20,
                     ZooKeeperRound::start),
             soak(
                     "restart",
-                    "a node is killed and started again, every other time before its session has ended",
+                    "kills a node and restarts it, alternately before and after its session expires",
                     50,
                     RestartRound::start),
             soak(
                     "wiped-ensemble-member",
-                    "a member loses its ZooKeeper while another lags and the third is away",
+                    "wipes a node's ZooKeeper data while a second node lags and the third is down",
                     10,
                     bed -> new Start(bed.nodes(3, Map.of()), new WipedMemberRound(Duration.ofSeconds(20)))),
             new Soak(
                     "flips",
-                    "one byte of a node's tables, values or manifest changes while it is down",
+                    "corrupts one byte of a node's tables, values or manifest while the node is down",
                     20,
                     Ability.PROCESS,
                     SEPARATE_VALUES,
                     bed -> new Start(bed.nodes(3, SMALL_MEMTABLES), new FileDamageRound())),
             soak(
                     "watches",
-                    "watchers change nodes, while nodes are killed and lose their tables",
+                    "kills nodes and deletes their tables while watchers fail over between them",
                     20,
                     bed -> new Start(
                             bed.nodes(3, SMALL_MEMTABLES),
                             new WatchRound(List.of(Api.PARLEY), bed.directory().resolveSibling("watches")))),
             soak(
                     "etcd-watches",
-                    "the same by the API of etcd, beside clients of Parley",
+                    "like watches, but with clients of both etcd's and Parley's API",
                     20,
                     bed -> new Start(
                             bed.nodes(3, SMALL_MEMTABLES),
@@ -77,29 +77,29 @@ public final class Soaks {
                                     bed.directory().resolveSibling("etcd-watches")))),
             soak(
                     "config-watch",
-                    "a client watches the configuration through a node that is killed and started again",
+                    "kills and restarts the node through which a client watches the configuration",
                     10,
                     bed -> new Start(bed.nodes(3, Map.of()), new ConfigWatchRound())),
             soak(
                     "config-applied",
-                    "changes that all members have applied are read from each member, also after a restart",
+                    "reads changes that all members have applied from each member, before and after a restart",
                     10,
                     bed -> new Start(bed.nodes(3, Map.of()), new ConfigAppliedRound())),
             soak(
                     "rollout",
-                    "one of 1,000 clients rejects a value while the leader is killed; all have the former one in 1 s",
+                    "kills the leader while one of 1,000 clients rejects a value; all must revert within 1 s",
                     5,
                     bed -> new Start(bed.nodes(3, Map.of()), new RolloutRound(1_000, Duration.ofSeconds(1)))),
             soak(
                     "chat",
-                    "clients chat while all nodes are killed, one loses its disk, or one has its journal damaged",
+                    "kills all nodes, wipes a disk or corrupts a journal while clients chat",
                     20,
                     bed -> new Start(
                             bed.nodes(3, Map.of()),
                             new ChatRound(bed.directory().resolveSibling("chat")))),
             new Soak(
                     "chat-partition",
-                    "one node is alone for 30 s while clients chat on both sides; on containers",
+                    "isolates one node for 30 s while clients chat on both sides; requires Docker",
                     10,
                     Ability.NETWORK,
                     SMALL_VALUES,
@@ -108,20 +108,20 @@ public final class Soaks {
                             new ChatPartitionRound(bed.directory().resolveSibling("chat")))),
             soak(
                     "singletons",
-                    "SIGKILL to a node that runs a third of 200 singletons; all run elsewhere within 9 s",
+                    "kills a node that runs a third of 200 singletons; all must fail over within 9 s",
                     20,
                     bed -> new Start(
                             bed.nodes(3, SHORT_SESSIONS),
                             new SingletonKillRound(new SingletonGroup(200, HEARTBEATS), Duration.ofSeconds(9)))),
             soak(
                     "singletons-join",
-                    "a fourth node joins three that run 200 singletons, gets its share, and is killed",
+                    "adds a fourth node to three that run 200 singletons, and kills it after rebalancing",
                     5,
                     bed -> new Start(
                             bed.nodes(3, SHORT_SESSIONS), new SingletonJoinRound(new SingletonGroup(200, HEARTBEATS)))),
             soak(
                     "singletons-pause",
-                    "a node with singletons and programs is paused for three session timeouts, or killed",
+                    "kills a node that runs singletons and programs, or pauses it for three session timeouts",
                     20,
                     SingletonPauseRound::start));
 

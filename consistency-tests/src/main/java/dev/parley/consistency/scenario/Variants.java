@@ -20,11 +20,11 @@ public final class Variants {
     private static final List<Variant> ALL = List.of(
             quick(
                     "blocking-close",
-                    "a follower cannot vote while a write to its silent leader is blocked",
+                    "a follower cannot vote while a write to its unresponsive leader is blocked",
                     listed("vanishing-leader", "large-values", LONG, 3, 10, Setups::vanishingLeader)),
             quick(
                     "stale-report",
-                    "a stage passes on an early report of its canary",
+                    "a roll-out stage passes on an outdated report from its canary",
                     listed("failing-canaries", "rollout", SHORT, 12, 100, Setups::oneNode)),
             quick(
                     "counted-outsider",
@@ -40,7 +40,7 @@ public final class Variants {
                     relay("deposed-leader", LONG, 4, 400, Setups::deposedLeader)),
             variant(
                     "joined-barrier",
-                    "a read uses a barrier that is in flight already",
+                    "a read reuses a barrier that is already in flight",
                     pausingRelay("far-away", 300, 600, Setups::farAway)),
             variant(
                     "resent-barrier",
@@ -92,17 +92,17 @@ public final class Variants {
                     listed("watched", "watch", SHORT, 8, 900, Setups::oneNode)),
             variant(
                     "etcd-watch-gap",
-                    "a watch by etcd's API misses the revision it begins with",
+                    "a watch through etcd's API misses its start revision",
                     listed("watched-by-etcd", "watch", Duration.ofSeconds(8), 8, 900, Setups::oneNode)
                             .by(List.of(Api.ETCD))),
             quick(
                     "live-cells",
-                    "a read by etcd's API names a later revision than it shows",
+                    "a read through etcd's API reports a later revision than that of its data",
                     listed("listed-by-etcd", "watch", Duration.ofSeconds(8), 24, 3_000, Setups::oneNode)
                             .by(List.of(Api.ETCD))),
             variant(
                     "processes-without-fencing",
-                    "writes of former instances are accepted",
+                    "writes from replaced singleton instances are accepted",
                     listed("late-instances", "singleton", SHORT, 12, 200, Setups::threeNodes)),
             variant(
                     "unflushed-backup",
@@ -114,11 +114,11 @@ public final class Variants {
                     listed("short-patience", "config", SHORT, 8, 100, Setups::farAway)),
             variant(
                     "ignored-labels",
-                    "a roll-out reaches clients without its labels",
+                    "a roll-out reaches clients that lack its labels",
                     listed("staged", "rollout", SHORT, 8, 100, Setups::oneNode)),
             variant(
                     "highest-number",
-                    "chat catches up after the highest number of each author",
+                    "chat replication skips gaps below each author's highest sequence number",
                     listed("damaged-journal", "chat", SHORT, 6, 150, Setups::damagedJournal)),
             variant(
                     "autocreate",
@@ -126,7 +126,7 @@ public final class Variants {
                     scripted("wiped-beside-lagging", ScriptedSetups::wipedBesideLagging)),
             quick(
                     "believed-peers",
-                    "a node believes a changed list of peers",
+                    "a node trusts a changed list of peers over the stored one",
                     scripted("edited-peers", ScriptedSetups::editedPeers)),
             variant(
                     "uncompared-histories",
@@ -134,7 +134,7 @@ public final class Variants {
                     disaster("old-copy", Setups::oldCopy)),
             variant(
                     "reused-revisions",
-                    "a recovery continues at the next revision",
+                    "a recovery reuses the revisions of lost writes",
                     disaster("lost-majority", Setups::lostMajority)));
 
     private Variants() {}

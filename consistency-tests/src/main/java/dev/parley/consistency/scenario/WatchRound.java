@@ -36,8 +36,8 @@ record WatchRound(List<Api> apis, Path directory) implements Round {
                         Steps.underFaults(Faults::named));
         context.healed();
         Json facts = new Json.Obj(outcome.verdict().facts());
-        return facts.get("sessions").text() + " sessions of watchers saw "
-                + facts.get("revisions").text() + " revisions, faults "
+        return facts.get("sessions").text() + " watch sessions received "
+                + facts.get("revisions").text() + " revisions; faults: "
                 + facts.get("faults_seen").text();
     }
 }

@@ -27,7 +27,7 @@ record WipedMemberRound(Duration refuses) implements Round {
         if (evidence.isEmpty()) {
             throw new ClusterException("there was nothing to wipe, or a node did not start");
         }
-        return target + ", " + evidence + ", refused for " + refuses.toSeconds() + " s";
+        return target + ", " + evidence + ", requests refused for " + refuses.toSeconds() + " s";
     }
 
     private void awaitRefusals(TestContext context, List<Machine> two) {
@@ -41,7 +41,7 @@ record WipedMemberRound(Duration refuses) implements Round {
         if (answered || acknowledged > 0) {
             context.reportViolation(
                     "no-majority",
-                    "While only a wiped and a lagging member were there, " + acknowledged + " operations succeeded"
+                    "While only a wiped and a lagging member were running, " + acknowledged + " operations succeeded"
                             + (answered ? ", and a linearizable read was answered." : "."));
         }
     }

@@ -60,7 +60,10 @@ final class ZooKeeperRound implements Round {
         Side servers = context.random().nextBoolean() ? Side.RESET : Side.SILENT;
         List<Link> links = cluster.linksOf(node);
         links.forEach(link -> link.cut(Side.SILENT, servers));
-        context.await(() -> !context.isConnected(node), NOTICED_WITHIN, node.name() + " did not notice the cut");
+        context.await(
+                () -> !context.isConnected(node),
+                NOTICED_WITHIN,
+                node.name() + " did not detect that it was disconnected from ZooKeeper");
         context.pause(SESSION, SESSION.multipliedBy(2));
         context.healed();
         links.forEach(Link::mend);
@@ -74,8 +77,8 @@ final class ZooKeeperRound implements Round {
             context.pause(Duration.ofMillis(50), Duration.ofMillis(600));
         }
         context.healed();
-        context.await(() -> made() > before, NOTICED_WITHIN, "no node connected again");
-        return "all connections to ZooKeeper reset " + RESETS + " times, " + (made() - before) + " made anew";
+        context.await(() -> made() > before, NOTICED_WITHIN, "no node reconnected to ZooKeeper");
+        return "all connections to ZooKeeper reset " + RESETS + " times, " + (made() - before) + " reconnections";
     }
 
     private Stream<Link> links() {
@@ -95,7 +98,7 @@ final class ZooKeeperRound implements Round {
         fault.end(cluster);
         cluster.awaitServing();
         if (evidence.isEmpty()) {
-            throw new ClusterException("no other server of ZooKeeper led");
+            throw new ClusterException("ZooKeeper did not elect a new leader");
         }
         return name + ": " + evidence;
     }

@@ -64,7 +64,8 @@ final class ClientPrograms implements AutoCloseable {
     void compile() {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null || !Files.isRegularFile(jar)) {
-            throw new ClusterException("the real clients need a JDK and the jar " + jar + "; build it, or give --jar");
+            throw new ClusterException("the real-clients workload needs a JDK and the jar " + jar
+                    + "; build the jar, or pass another with --jar");
         }
         Path source = directory.resolve(JAVA_PROGRAM + ".java");
         try (InputStream resource = ClientPrograms.class.getResourceAsStream(JAVA_PROGRAM + ".java")) {

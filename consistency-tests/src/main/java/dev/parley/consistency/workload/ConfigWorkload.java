@@ -147,7 +147,7 @@ public final class ConfigWorkload implements Workload {
         Optional<List<Json>> items = ConfigHistory.read(node, prefix);
         Optional<Long> compacted = ConfigHistory.compacted(node, prefix);
         if (items.isEmpty() || compacted.isEmpty()) {
-            return Completion.fail(Json.NULL, "the node did not show all of its history");
+            return Completion.fail(Json.NULL, "the node did not return its complete history");
         }
         Json entries =
                 new Json.Array(items.get().stream().map(ConfigWorkload::entry).toList());

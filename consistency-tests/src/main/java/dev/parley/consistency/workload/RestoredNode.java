@@ -31,7 +31,8 @@ final class RestoredNode implements Restorer {
     @Override
     public Restored restore(Path archive, String prefix) {
         if (!Files.isRegularFile(build.jar())) {
-            throw new ClusterException("there is no jar " + build.jar() + " to restore with; build it, or give --jar");
+            throw new ClusterException("cannot restore the backup, because the jar " + build.jar()
+                    + " does not exist; build it, or pass another with --jar");
         }
         Restoration restoration = new Restoration(build);
         Path directory = Directories.temporary("parley-restored-");
@@ -56,7 +57,7 @@ final class RestoredNode implements Restorer {
             }
             try (NodeClient client = new NodeClient(node, TIMEOUT)) {
                 return Contents.read(client, "prefix=" + NodeClient.encode(prefix))
-                        .orElseThrow(() -> new ClusterException("the restored node did not show what it has"));
+                        .orElseThrow(() -> new ClusterException("the restored node did not return its content"));
             }
         }
     }

@@ -151,7 +151,7 @@ final class RolloutWorkload implements Workload {
         Optional<List<Json>> items = ConfigHistory.read(node, prefix);
         Optional<Long> compacted = ConfigHistory.compacted(node, prefix);
         if (newest.isEmpty() || items.isEmpty() || compacted.isEmpty()) {
-            return Completion.fail(Json.NULL, "the node did not show all of its history");
+            return Completion.fail(Json.NULL, "the node did not return its complete history");
         }
         List<Json> entries = items.get().stream().map(RolloutWorkload::entry).toList();
         return Completion.ok(new Json.Array(entries))

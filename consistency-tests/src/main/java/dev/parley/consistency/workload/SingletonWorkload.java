@@ -75,7 +75,7 @@ final class SingletonWorkload implements Workload {
         Json owner = owner(node, name).value();
         long token = owner.get("token").asLong(0);
         if (token == 0) {
-            return Completion.fail(Json.NULL, "no node runs it");
+            return Completion.fail(Json.NULL, "the singleton is not running on any node");
         }
         LockSupport.parkNanos(Duration.ofMillis(pauseMillis).toNanos());
         Reply reply = ParleyStore.put(
@@ -90,7 +90,7 @@ final class SingletonWorkload implements Workload {
         Json back = Json.of(Polling.await(() -> isRunning(node, name), BACK_WITHIN));
         return Heartbeats.since(node, name, 0)
                 .map(deeds -> Completion.ok(Store.object(Map.of("running", back, "deeds", json(deeds)))))
-                .orElse(Completion.fail(Json.NULL, "the node did not show the heartbeats"));
+                .orElse(Completion.fail(Json.NULL, "the node did not return the heartbeats"));
     }
 
     private static boolean isRunning(NodeClient node, String name) {

@@ -58,7 +58,7 @@ public final class Workloads {
                 RegisterWorkload::new);
         add(
                 "versioned-register",
-                "the same, with the version and revision of every answer",
+                "like register, but also checks the version and revision of every response",
                 Reach.TOGETHER,
                 VersionedRegisterWorkload::new);
         add("set", "no acknowledged element of a set is lost, and no list is stale", Reach.TOGETHER, SetWorkload::new);
@@ -68,7 +68,7 @@ public final class Workloads {
                 Reach.TOGETHER,
                 ListAppendWorkload::new);
         add("bank", "transfers between accounts never change the total", Reach.TOGETHER, BankWorkload::new);
-        add("counter", "additions take effect exactly once, also when clients repeat them", CounterWorkload::new);
+        add("counter", "additions take effect exactly once, even when clients retry them", CounterWorkload::new);
         add("unique-ids", "no two writes get the same revision", Reach.TOGETHER, UniqueIdsWorkload::new);
         add(
                 "convergence",
@@ -76,30 +76,39 @@ public final class Workloads {
                 Reach.TOGETHER,
                 ConvergenceWorkload::new);
         // The locks of one API are unknown to the other.
-        add("lock", "no write of a former holder of a lock is accepted", Reach.EITHER, LockWorkload::new);
+        add("lock", "writes from a previous holder of a lock are rejected", Reach.EITHER, LockWorkload::new);
         add(
                 "lock-set",
                 "no element is lost in a set that clients change under a lock",
                 Reach.EITHER,
                 LockSetWorkload::new);
         add("election", "there is one leader at a time, and clients see leaders in order", ElectionWorkload::new);
-        add("singleton", "each singleton has one instance at a time, and runs in the end", SingletonWorkload::new);
+        add(
+                "singleton",
+                "each singleton has at most one instance at a time, and is running at the end",
+                SingletonWorkload::new);
         add("lease", "keys live exactly as long as their lease", Reach.TOGETHER, LeaseWorkload::new);
-        add("ledger", "entries of ledgers have no gaps, never change, and can be proven", LedgerWorkload::new);
+        add("ledger", "ledger entries have no gaps, never change, and have valid proofs", LedgerWorkload::new);
         add(
                 "watch",
                 "watchers get every event once and in order, and reads match their revision",
                 Reach.TOGETHER,
                 WatchWorkload::new);
         add("chat", "all nodes show every message once and in the same order", ChatWorkload::new);
-        add("config", "changes need a majority, and all nodes show them whole and in one order", ConfigWorkload::new);
+        add(
+                "config",
+                "configuration changes need a majority, and all nodes apply them atomically and in order",
+                ConfigWorkload::new);
         add(
                 "rollout",
-                "clients see what their stage gives them, and only healthy canaries pass it",
+                "each client sees the value for its stage, and a stage passes only with healthy canaries",
                 RolloutWorkload::new);
         ENTRIES.put(
                 "backup",
-                new Entry("a backup restores the content of one revision", Reach.PARLEY, BackupWorkload::restoring));
+                new Entry(
+                        "a restored backup is a consistent snapshot of one revision",
+                        Reach.PARLEY,
+                        BackupWorkload::restoring));
         ENTRIES.put(
                 "real-clients",
                 new Entry(

@@ -92,7 +92,9 @@ class CheckCommandTest {
                 "{\"process\":0,\"type\":\"invoke\",\"f\":\"watch\"}\n"
                         + "{\"process\":0,\"type\":\"ok\",\"f\":\"watch\",\"value\":[1]}\n");
         assertEquals(64, run("check", "--model", "watch", noMessages.toString()));
-        assertTrue(err.toString().contains("line 2: the value of a watch is a list of messages"), err.toString());
+        assertTrue(
+                err.toString().contains("line 2: the value of a watch must be a list of message objects"),
+                err.toString());
         assertEquals(64, run("nonsense"));
         assertEquals(64, run());
     }
@@ -102,7 +104,8 @@ class CheckCommandTest {
     void anInitialValueThatTheModelCannotHaveIsRefused() {
         String history = HISTORIES + "linearizability/kv_c01-ok.jsonl";
         assertEquals(64, run("check", "--model", "kv", "--initial", "\"x\"", history));
-        assertTrue(err.toString().contains("the initial state of the model kv is empty, not \"x\""), err.toString());
+        assertTrue(
+                err.toString().contains("the initial state of the model kv must be empty, not \"x\""), err.toString());
         assertEquals(64, run("check", "--model", "counter", "--initial", "\"x\"", history));
         assertEquals(64, run("check", "--model", "rw-register", "--initial", "1", history));
     }
@@ -129,7 +132,7 @@ class CheckCommandTest {
         assertEquals(64, run("run", "--workload", "nonsense"));
         assertEquals(64, run("run", "--workload", "set", "--nemesis", "earthquake"));
         assertEquals(64, run("run", "--endpoints", "http://127.0.0.1:1", "--workload", "set", "--nemesis", "kill"));
-        assertTrue(err.toString().contains("somebody's cluster"), err.toString());
+        assertTrue(err.toString().contains("--nemesis cannot be combined with --endpoints"), err.toString());
         assertEquals(64, run("suite"));
         assertEquals(64, run("convict", "--variant", "nonsense"));
     }

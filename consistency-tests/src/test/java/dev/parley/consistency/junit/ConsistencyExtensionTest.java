@@ -27,7 +27,7 @@ class ConsistencyExtensionTest {
         AssertionError lost = assertThrows(AssertionError.class, () -> judgeAfterATest(Bug.LOST_WRITES));
 
         assertTrue(
-                String.valueOf(lost.getMessage()).startsWith("the cluster is invalid by the workload set: "),
+                String.valueOf(lost.getMessage()).startsWith("the verdict is invalid for the workload set: "),
                 lost::getMessage);
     }
 

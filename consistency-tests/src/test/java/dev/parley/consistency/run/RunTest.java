@@ -143,7 +143,7 @@ class RunTest {
                         .answer());
         String html = Files.readString(directory.resolve("report.html"));
         assertTrue(html.contains("--seed 11") && html.contains("class=\"bar ok decisive\"") && html.contains("<svg"));
-        assertTrue(html.contains("<h1>A client was told something that was not true at that time</h1>"));
+        assertTrue(html.contains("<h1>A client received a result that was not correct at that time</h1>"));
         assertTrue(html.contains("first violation</text>"), "the plots show when it was");
         assertFalse(html.contains("<script") || html.contains("src="), "the page must not need anything else");
         assertTrue(Files.readString(directory.resolve("verdict.json")).contains("\"verdict\":\"invalid\""));

@@ -46,13 +46,17 @@ class ClusterEventListsTest {
         List<ClusterEvent> again = new ArrayList<>(RIGHT);
         again.add(new ClusterEvent("c-9", "node_left", "n2 b"));
         assertEquals(
-                List.of("node_left n2 b is listed 2 times.", "1 processes are gone, 2 left."),
+                List.of(
+                        "node_left n2 b is listed 2 times.",
+                        "1 node processes have exited, but there are 2 node_left events."),
                 violations(again, again));
         List<ClusterEvent> wrong =
                 listed("node_joined n1 a", "node_joined n2 b", "cluster_formed", "node_left n1 a", "node_joined n2 c");
-        assertEquals(List.of("n1 a runs, and is listed as gone."), violations(wrong, wrong));
+        assertEquals(List.of("n1 a is still running, but has a node_left event."), violations(wrong, wrong));
         assertEquals(
-                List.of("3 processes ran, 2 joined.", "1 processes are gone, 0 left."),
+                List.of(
+                        "3 node processes were started, but there are 2 node_joined events.",
+                        "1 node processes have exited, but there are 0 node_left events."),
                 violations(RIGHT.subList(0, 3), RIGHT.subList(0, 3)));
     }
 }

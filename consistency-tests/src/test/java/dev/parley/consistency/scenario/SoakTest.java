@@ -72,9 +72,9 @@ class SoakTest {
 
     @ParameterizedTest
     @CsvSource({
-        "LOST_WRITES, is missing|was not there|were acknowledged",
-        "STALE_READS, was not there when read",
-        "WRITES_TWICE, at version 2|were sent|was acknowledged at revision",
+        "LOST_WRITES, is missing|was missing|were acknowledged",
+        "STALE_READS, was missing when it was read",
+        "WRITES_TWICE, has version 2|were sent|was acknowledged at revision",
         "DIVERGED, hold different content"
     })
     void aBrokenStoreIsInvalid(Bug bug, String words) throws Exception {

@@ -59,7 +59,7 @@ public final class StringModel implements Model {
     }
 
     private static RuntimeException notAString(Operation operation, Json value) {
-        return operation.malformed("the value of a " + operation.f() + " is a string, not " + value.text());
+        return operation.malformed("the value of a " + operation.f() + " must be a string, not " + value.text());
     }
 
     /**

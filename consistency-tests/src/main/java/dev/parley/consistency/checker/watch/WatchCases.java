@@ -122,7 +122,7 @@ public final class WatchCases {
         }
         if (name(request).equals("txn")) {
             throw new MalformedHistoryException(
-                    where + ": a persisted txn has its puts and deletes in a list named operations, unlike "
+                    where + ": a persisted txn must have its puts and deletes in a list named operations, but was "
                             + request.text());
         }
         return List.of(request);
@@ -134,7 +134,7 @@ public final class WatchCases {
 
     private static WatchReport report(String where, Json watch) {
         if (!(watch instanceof Json.Obj)) {
-            throw new MalformedHistoryException(where + ": a watch is an object with request and responses");
+            throw new MalformedHistoryException(where + ": a watch must be an object with request and responses");
         }
         Json request = watch.get("request");
         return new WatchReport(
@@ -156,7 +156,7 @@ public final class WatchCases {
     private static Change change(String where, Json event) {
         String type = event.get("type").asText();
         if (!type.startsWith("delete") && !type.startsWith("put")) {
-            throw new MalformedHistoryException(where + ": an event is a put or a delete, not "
+            throw new MalformedHistoryException(where + ": an event must be a put or a delete, not "
                     + event.get("type").text());
         }
         boolean delete = type.startsWith("delete");

@@ -36,6 +36,7 @@ class WatchCasesTest {
     void aTransactionWhoseStepsCannotBeReadIsRefused() {
         MalformedHistoryException refused =
                 assertThrows(MalformedHistoryException.class, () -> judge("{\"op\":\"txn\",\"txn\":{\"puts\":[]}}"));
-        assertTrue(refused.getMessage().startsWith("w: case 1: a persisted txn has its puts"), refused.getMessage());
+        assertTrue(
+                refused.getMessage().startsWith("w: case 1: a persisted txn must have its puts"), refused.getMessage());
     }
 }

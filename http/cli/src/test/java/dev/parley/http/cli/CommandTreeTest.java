@@ -51,12 +51,12 @@ final class CommandTreeTest {
         node --port 70710            | http.port must be a port from 1 to 65535, was 70710 (command line)
         dev --zookeeper.session-timeout 6 | zookeeper.session-timeout must be a whole number with a unit, such as 500ms, 30s, 5m or 1h, was 6 (command line)
         dev a                        | unexpected argument a
-        bench --workload putt        | --workload must be one of put, get, get-stale, mixed, bulk, lock, events, kubernetes, fleet, was putt; did you mean put?
-        bench compare --rounds 0     | --rounds must be from 1 to 100, was 0
-        bench compare --connections 0,1 | --connections must be from 1 to 20000, was [0, 1]
-        bench --duration 10          | --duration must be a whole number and a unit, such as 10s, was 10
-        bench --clients 0            | --clients must be from 1 to 20000, was 0
-        bench --target ftp://x       | --target must be a URL such as http://127.0.0.1:7070, was ftp://x
+        bench --workload putt        | --workload must be one of put, get, get-stale, mixed, bulk, lock, events, kubernetes, fleet, but was putt; did you mean put?
+        bench compare --rounds 0     | --rounds must be from 1 to 100, but was 0
+        bench compare --connections 0,1 | --connections must be from 1 to 20000, but was [0, 1]
+        bench --duration 10          | --duration must be a whole number and a unit, such as 10s, but was 10
+        bench --clients 0            | --clients must be from 1 to 20000, but was 0
+        bench --target ftp://x       | --target must be a URL such as http://127.0.0.1:7070, but was ftp://x
         import                       | missing subcommand; expected etcd
         import etcd                  | specify either --from or --file
         import etcd --file a --follow | --follow cannot be combined with --file; use --from to follow a running etcd cluster

@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
 /** {@code parley bench}: load on a running store, and how fast it answers. */
 @Command(
         name = "bench",
-        description = "Puts load on a running store and prints rate and latency. Each client is a closed loop on a"
-                + " connection of its own.")
+        description = "Benchmarks a running cluster and prints throughput and latency. Each client has its own"
+                + " connection, and waits for a response before it sends the next request.")
 public final class BenchCommand extends PrintingCommand {
     private static final Duration FILL_WITHIN = Duration.ofMinutes(10);
     private static final int FILL_CONNECTIONS = 64;
@@ -42,74 +42,108 @@ public final class BenchCommand extends PrintingCommand {
             names = "--target",
             split = ",",
             paramLabel = "<url>",
-            description = "One or more, with commas; else PARLEY_ENDPOINT, else " + NodeUrl.DEFAULT + ".")
+            description = "Comma-separated URLs of the nodes to benchmark. Default: PARLEY_ENDPOINT, or "
+                    + NodeUrl.DEFAULT + " if that is not set.")
     private List<String> targets = List.of(NodeUrl.DEFAULT);
 
     @Option(
             names = "--workload",
             paramLabel = "<name>",
-            description =
-                    "put, get, get-stale, mixed, bulk; lock: acquired and released; events: how many reach clients"
-                            + " that watch what 8 others put; watch: streams of one prefix, and how long events take;"
-                            + " watch-idle: streams of keys nobody writes, held for the duration; chat: people in one"
-                            + " room, and how long messages take; kubernetes: the calls of an API server, by gRPC, on 10000"
-                            + " pods unless --keys is given. It compacts the history of the whole store; fleet: how long a change"
-                            + " of the configuration takes to reach the last of --clients that wait for it.")
+            description = "The workload to run. put (the default), get, get-stale, mixed and bulk write or"
+                    + " read keys. lock acquires and releases locks. events counts the events that"
+                    + " watchers receive from 8 writers. watch measures event latency on one prefix."
+                    + " watch-idle holds watches open on keys that never change. chat measures message"
+                    + " latency in one room. fleet measures how long a configuration change takes to"
+                    + " reach all --clients. kubernetes simulates the gRPC calls of an API server on"
+                    + " 10000 pods, unless --keys is given, and compacts the history of the whole store.")
     private String workload = "put";
 
     @Option(
             names = "--protocol",
             paramLabel = "<name>",
-            description = "parley, etcd for etcd's HTTP gateway, or grpc for etcd's gRPC, which Parley has, too.")
+            description = "The API to use: parley (the default), etcd for etcd's HTTP gateway, or grpc for etcd's"
+                    + " gRPC API. Parley serves all three.")
     private String protocol = "parley";
 
-    @Option(names = "--clients", paramLabel = "<count>", description = "Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--clients",
+            paramLabel = "<count>",
+            description = "Number of concurrent clients. Default: ${DEFAULT-VALUE}.")
     private int clients = 64;
 
-    @Option(names = "--duration", paramLabel = "<duration>", description = "Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--duration",
+            paramLabel = "<duration>",
+            description = "How long to measure. Default: ${DEFAULT-VALUE}.")
     private String duration = "10s";
 
     @Option(
             names = "--warmup",
             paramLabel = "<duration>",
-            description = "Load before it, not measured. Default: ${DEFAULT-VALUE}")
+            description = "How long to run the workload before measuring starts. Default: ${DEFAULT-VALUE}.")
     private String warmup = "2s";
 
-    @Option(names = "--keys", paramLabel = "<count>", description = "Drawn at random. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--keys",
+            paramLabel = "<count>",
+            description = "Number of keys from which requests choose at random. Default: ${DEFAULT-VALUE}.")
     private int keys = 100_000;
 
-    @Option(names = "--value-bytes", paramLabel = "<count>", description = "Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--value-bytes",
+            paramLabel = "<count>",
+            description = "Size of each value in bytes. Default: ${DEFAULT-VALUE}.")
     private int valueBytes = 128;
 
-    @Option(names = "--read-percent", paramLabel = "<0-100>", description = "Of mixed. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--read-percent",
+            paramLabel = "<0-100>",
+            description = "Percentage of reads in the mixed workload. Default: ${DEFAULT-VALUE}.")
     private int readPercent = 50;
 
     @Option(
             names = "--bulk-lines",
             paramLabel = "<count>",
-            description = "Lines of one bulk request; for etcd, puts of one transaction, at most 128. Default:"
-                    + " ${DEFAULT-VALUE}")
+            description = "Number of lines per bulk request. For etcd, this is the number of puts per transaction, at"
+                    + " most 128. Default: ${DEFAULT-VALUE}.")
     private int bulkLines = 10_000;
 
-    @Option(names = "--threads", paramLabel = "<count>", description = "Of the generator. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--threads",
+            paramLabel = "<count>",
+            description = "Number of threads that generate the load. Default: ${DEFAULT-VALUE}.")
     private int threads = 1;
 
-    @Option(names = "--seed", paramLabel = "<number>", description = "Of keys and values. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--seed",
+            paramLabel = "<number>",
+            description = "Seed for the random keys and values. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
-    @Option(names = "--watchers", paramLabel = "<count>", description = "Of watch. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--watchers",
+            paramLabel = "<count>",
+            description = "Number of watchers in the watch and watch-idle workloads. Default: ${DEFAULT-VALUE}.")
     private int watchers = 100;
 
     @Option(
             names = "--rate",
             paramLabel = "<count>",
-            description = "Writes a second of watch, messages a second of chat. Default: ${DEFAULT-VALUE}")
+            description = "Writes per second in the watch workload, or messages per second in the chat workload."
+                    + " Default: ${DEFAULT-VALUE}.")
     private int rate = 20;
 
-    @Option(names = "--mute", paramLabel = "<count>", description = "Others in the room of chat, who never read.")
+    @Option(
+            names = "--mute",
+            paramLabel = "<count>",
+            description =
+                    "Number of additional clients in the chat workload that join the room but never read. Default: 0.")
     private int mute;
 
-    @Option(names = "--no-fill", description = "The keys are there already; else a reading workload first writes each.")
+    @Option(
+            names = "--no-fill",
+            description =
+                    "Assume that the keys already exist. By default, a workload that reads keys writes them first.")
     private boolean noFill;
 
     public static CommandLine line() {
@@ -158,14 +192,14 @@ public final class BenchCommand extends PrintingCommand {
             progress.time(doing, time);
             return Bench.run(plan, seed, System::nanoTime);
         } catch (UncheckedIOException broken) {
-            throw new CommandFailure(ExitCode.UNAVAILABLE, "the load cannot run: " + broken.getMessage());
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "the workload cannot run: " + broken.getMessage());
         }
     }
 
     private void watch() {
         boolean idle = workload.equals("watch-idle");
         if (!idle && !workload.equals("watch")) {
-            throw usageError("--workload must be watch or watch-idle, was " + workload);
+            throw usageError("--workload must be watch or watch-idle, but was " + workload);
         }
         var plan = new WatchBench.Plan(
                 targets.stream().map(this::address).toList(),
@@ -177,7 +211,7 @@ public final class BenchCommand extends PrintingCommand {
         var report = WatchRun.run(plan, System::nanoTime, () -> terminal.out().println("watching"));
         terminal.out().println(report.text());
         if (!report.isComplete()) {
-            throw new CommandFailure(ExitCode.FAILED, "not every event came to every watcher once");
+            throw new CommandFailure(ExitCode.FAILED, "some watchers missed events or received duplicates");
         }
     }
 
@@ -194,7 +228,7 @@ public final class BenchCommand extends PrintingCommand {
                 System::nanoTime);
         terminal.out().println(report.text());
         if (!report.isComplete()) {
-            throw new CommandFailure(ExitCode.FAILED, "not every message came to everybody once");
+            throw new CommandFailure(ExitCode.FAILED, "some chat clients missed messages or received duplicates");
         }
     }
 
@@ -217,8 +251,7 @@ public final class BenchCommand extends PrintingCommand {
                     .filter(each -> each.knows(work))
                     .map(EnumFlag::name)
                     .collect(Collectors.joining(" or "));
-            throw usageError(
-                    "--workload " + workload + " cannot be done with --protocol " + protocol + "; use " + able);
+            throw usageError("--workload " + workload + " does not support --protocol " + protocol + "; use " + able);
         }
         return new BenchPlan(
                 targets.stream().map(this::address).toList(),
@@ -248,7 +281,7 @@ public final class BenchCommand extends PrintingCommand {
                 .filter(url -> url.regionMatches(true, 0, "https:", 0, 6))
                 .count();
         if (secure > 0 && secure < targets.size()) {
-            throw usageError("--target must be http:// or https:// for all nodes");
+            throw usageError("all URLs in --target must have the same scheme, either http:// or https://");
         }
         return new BenchAccess(
                 header, secure == 0 ? Optional.empty() : Optional.of(Endpoint.trusted(terminal.environment())));
@@ -260,33 +293,35 @@ public final class BenchCommand extends PrintingCommand {
         if (access.tls().isPresent() || grpc && !access.header().isEmpty()) {
             throw usageError(
                     grpc
-                            ? "--protocol grpc speaks no TLS and sends no token"
+                            ? "--protocol grpc supports neither TLS nor tokens"
                             : "--workload " + workload
-                                    + " speaks no TLS; put, get, get-stale, mixed, bulk and lock do");
+                                    + " does not support TLS; use put, get, get-stale, mixed, bulk or lock");
         }
         return access;
     }
 
     private int within(String flag, int value, int min, int max) {
         if (value < min || value > max) {
-            throw usageError(flag + " must be from " + min + " to " + max + ", was " + value);
+            throw usageError(flag + " must be from " + min + " to " + max + ", but was " + value);
         }
         return value;
     }
 
     private Duration length(String flag, String text) {
         return Units.duration(text)
-                .orElseThrow(() -> usageError(flag + " must be a whole number and a unit, such as 10s, was " + text));
+                .orElseThrow(
+                        () -> usageError(flag + " must be a whole number and a unit, such as 10s, but was " + text));
     }
 
     private InetSocketAddress address(String url) {
         URI uri = NodeUrl.parse(url)
                 .map(NodeUrl::uri)
-                .orElseThrow(() -> usageError("--target must be a URL such as " + NodeUrl.DEFAULT + ", was " + url));
+                .orElseThrow(
+                        () -> usageError("--target must be a URL such as " + NodeUrl.DEFAULT + ", but was " + url));
         UrlHost host = UrlHost.of(uri).orElseThrow();
         var address = new InetSocketAddress(host.name(), host.port());
         if (address.isUnresolved()) {
-            throw new CommandFailure(ExitCode.UNAVAILABLE, "no host is known by the name in " + url);
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "cannot resolve the host name in " + url);
         }
         return address;
     }

@@ -31,10 +31,10 @@ import picocli.CommandLine.Option;
 /** {@code parley bench compare}: the same load on Parley and on etcd, in turn. */
 @Command(
         name = "compare",
-        description = "Starts three nodes of Parley and three members of etcd on this machine, puts the same loads on"
-                + " them in alternating rounds, and prints the medians and how many times as fast Parley is. All"
-                + " requests go to the leader, and then to a follower. For Parley, that is the role of the node's"
-                + " ZooKeeper server. Run nothing else meanwhile.")
+        description = "Compares the speed of Parley and etcd on this machine. Starts three nodes of each, runs the"
+                + " same workloads on both in alternating rounds, and prints the medians and their ratio. All"
+                + " requests go first to the leader, and then to a follower. For Parley, these are the roles of"
+                + " the nodes' ZooKeeper servers. Keep the machine otherwise idle.")
 final class CompareCommand extends BaseCommand implements Runnable {
     private static final int MEMBERS = 3;
     private static final int VALUE_BYTES = 128;
@@ -60,80 +60,90 @@ final class CompareCommand extends BaseCommand implements Runnable {
         ZOOKEEPER
     }
 
-    @Option(names = "--etcd", paramLabel = "<program>", description = "Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--etcd",
+            paramLabel = "<program>",
+            description = "The etcd executable to compare with. Default: ${DEFAULT-VALUE}.")
     private String etcd = "etcd";
 
     @Option(
             names = "--connections",
             split = ",",
             paramLabel = "<count>",
-            description = "Requests under way at once, of each put and get, with commas. Default: 1,64,256")
+            description =
+                    "Comma-separated numbers of concurrent requests for the put and get workloads. Default: 1,64,256.")
     private List<Integer> connections = List.of(1, 64, 256);
 
     @Option(
             names = "--loads",
             split = ",",
             paramLabel = "<name>",
-            description =
-                    "With commas: put and get by HTTP, grpc-put, grpc-get, bulk, events, kubernetes, fleet, and zookeeper,"
-                            + " which compares puts and gets with setData and getData of the nodes' own ZooKeeper. Default: all")
+            description = "Comma-separated workloads to run: put and get (over HTTP), grpc-put, grpc-get,"
+                    + " bulk, events, kubernetes, fleet and zookeeper. The last compares puts and gets"
+                    + " with setData and getData on the nodes' embedded ZooKeeper. Default: all.")
     private List<String> loads = EnumFlag.names(Choice.values());
 
     @Option(
             names = "--roles",
             split = ",",
             paramLabel = "<role>",
-            description = "Of the server that gets the requests, with commas. Default: leader,follower")
+            description = "Comma-separated roles of the server that receives the requests. Default: leader,follower.")
     private List<String> roles = EnumFlag.names(ServerRole.values());
 
     @Option(
             names = "--fleet",
             paramLabel = "<count>",
-            description = "Clients of the load fleet, each with a connection of its own. Default: ${DEFAULT-VALUE}")
+            description = "Number of clients in the fleet workload, each with its own connection. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int fleet = 19_500;
 
-    @Option(names = "--rounds", paramLabel = "<count>", description = "1 to 100. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--rounds",
+            paramLabel = "<count>",
+            description = "Number of rounds per workload, from 1 to 100. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
     @Option(
             names = "--window",
             paramLabel = "<duration>",
-            description = "How long each store is measured in a round. Default: ${DEFAULT-VALUE}")
+            description = "How long each store is measured in a round. Default: ${DEFAULT-VALUE}.")
     private String window = "8s";
 
     @Option(
             names = "--warmup",
             paramLabel = "<duration>",
-            description =
-                    "Of each store, before each load. bulk, events and fleet warm up for one window at most. Default:"
-                            + " ${DEFAULT-VALUE}")
+            description = "How long to warm up each store before each workload. The bulk, events and fleet"
+                    + " workloads warm up for at most one --window. Default: ${DEFAULT-VALUE}.")
     private String warmup = "60s";
 
-    @Option(names = "--keys", paramLabel = "<count>", description = "Drawn at random. Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--keys",
+            paramLabel = "<count>",
+            description = "Number of keys from which requests choose at random. Default: ${DEFAULT-VALUE}.")
     private int keys = 100_000;
 
     @Option(
             names = "--port",
             paramLabel = "<port>",
-            description = "Of the first node of Parley, as for parley cluster. Default: ${DEFAULT-VALUE}")
+            description = "HTTP port of the first Parley node, as in parley cluster. Default: ${DEFAULT-VALUE}.")
     private int port = 7171;
 
     @Option(
             names = "--data",
             paramLabel = "<path>",
-            description = "Where both keep their data while they run. Default: the current directory")
+            description = "Directory for the temporary data of both stores. Default: the current directory.")
     private Path data = Path.of(".");
 
     @Override
     public void run() {
         if (rounds < 1 || rounds > 100) {
-            throw usageError("--rounds must be from 1 to 100, was " + rounds);
+            throw usageError("--rounds must be from 1 to 100, but was " + rounds);
         }
         if (connections.stream().anyMatch(count -> count < 1 || count > 20_000)) {
-            throw usageError("--connections must be from 1 to 20000, was " + connections);
+            throw usageError("--connections must be from 1 to 20000, but was " + connections);
         }
         if (fleet < 1 || fleet > 20_000) {
-            throw usageError("--fleet must be from 1 to 20000, was " + fleet);
+            throw usageError("--fleet must be from 1 to 20000, but was " + fleet);
         }
         Duration measured = length("--window", window);
         Duration warm = length("--warmup", warmup);
@@ -160,7 +170,7 @@ final class CompareCommand extends BaseCommand implements Runnable {
                 }
             }
         } catch (UncheckedIOException broken) {
-            throw new CommandFailure(ExitCode.UNAVAILABLE, "a load cannot run: " + broken.getMessage());
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "a workload cannot run: " + broken.getMessage());
         } finally {
             delete(directory);
         }
@@ -287,14 +297,18 @@ final class CompareCommand extends BaseCommand implements Runnable {
 
     private Duration length(String flag, String text) {
         return Units.duration(text)
-                .orElseThrow(() -> usageError(flag + " must be a whole number and a unit, such as 10s, was " + text));
+                .orElseThrow(
+                        () -> usageError(flag + " must be a whole number and a unit, such as 10s, but was " + text));
     }
 
     private Path temporaryDirectory() {
         try {
             return Files.createTempDirectory(data, "parley-compare-");
         } catch (IOException failure) {
-            throw new CommandFailure(ExitCode.FAILED, "no directory can be made in " + data.toAbsolutePath());
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "cannot create a directory in " + data.toAbsolutePath()
+                            + "; choose a writable directory with --data");
         }
     }
 

@@ -16,7 +16,7 @@ final class EnumFlag {
         if (!names.contains(given)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    flag + " must be one of " + String.join(", ", names) + ", was " + given
+                    flag + " must be one of " + String.join(", ", names) + ", but was " + given
                             + Nearest.hint(given, names));
         }
         return known[names.indexOf(given)];

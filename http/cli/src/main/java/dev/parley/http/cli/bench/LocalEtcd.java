@@ -59,7 +59,8 @@ public final class LocalEtcd implements AutoCloseable {
             etcd.close();
             throw new CommandFailure(
                     ExitCode.UNAVAILABLE,
-                    "etcd cannot be started (" + failure.getMessage() + "); name the program with --etcd");
+                    "etcd cannot be started (" + failure.getMessage()
+                            + "); pass the path of its executable with --etcd");
         } catch (CommandFailure failure) {
             etcd.close();
             throw failure;
@@ -98,7 +99,7 @@ public final class LocalEtcd implements AutoCloseable {
             while (!ServerRole.isListening(address)) {
                 if (System.nanoTime() > deadline || members.stream().anyMatch(member -> !member.isAlive())) {
                     throw new CommandFailure(
-                            ExitCode.UNAVAILABLE, "etcd did not get ready; its logs are " + directory + "/*.log");
+                            ExitCode.UNAVAILABLE, "etcd did not become ready; see its logs in " + directory + "/*.log");
                 }
                 LockSupport.parkNanos(50_000_000);
             }

@@ -62,7 +62,9 @@ final class LocalNodes implements AutoCloseable {
         }
         nodes.close();
         throw new CommandFailure(
-                ExitCode.UNAVAILABLE, "the nodes of Parley did not get ready; are ports from " + port + " on taken?");
+                ExitCode.UNAVAILABLE,
+                "the Parley nodes did not become ready; check that the ports starting at " + port
+                        + " are free, or choose another --port");
     }
 
     /** The HTTP address of a node whose ZooKeeper server has the role at this moment. */

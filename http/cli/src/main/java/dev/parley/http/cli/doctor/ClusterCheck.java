@@ -37,17 +37,17 @@ public final class ClusterCheck {
             findings.add(Diagnosis.ok(node + " serves reads and writes"));
         }
         if (isLogFull) {
-            findings.add(
-                    Diagnosis.error(
-                            node + " refuses writes: the log is full",
-                            "the log shrinks once a majority of the members has stored it; see below for missing members, and check the disks of the others"));
+            findings.add(Diagnosis.error(
+                    node + " refuses writes: the log is full",
+                    "the log is trimmed once a majority of the members has stored its entries;"
+                            + " see below for missing members, and check the disks of the others"));
         }
         if (disk.isObject()) {
             findings.add(Diagnosis.error(
                     node + " refuses writes: " + mebibytes(disk.path("free_bytes")) + " are free in "
-                            + disk.path("directory").asText() + ", and storage.reserve asks for "
+                            + disk.path("directory").asText() + ", but storage.reserve requires "
                             + mebibytes(disk.path("reserve_bytes")),
-                    "free some space; the node goes on by itself"));
+                    "free some disk space; the node then accepts writes again automatically"));
         }
     }
 
@@ -55,9 +55,9 @@ public final class ClusterCheck {
         for (JsonNode directory : status.path("set_aside")) {
             boolean isDamaged = directory.asText().contains("tables.damaged");
             findings.add(Diagnosis.warning(
-                    status.path("node").asText() + " has set " + (isDamaged ? "damaged" : "its former")
-                            + " tables aside in " + directory.asText(),
-                    (isDamaged ? "check the disk" : "check that the cluster lacks none of their data")
+                    status.path("node").asText() + " has moved " + (isDamaged ? "damaged" : "its previous")
+                            + " tables to " + directory.asText(),
+                    (isDamaged ? "check the disk" : "check that none of their data is missing from the cluster")
                             + ", then delete that directory"));
         }
     }
@@ -66,17 +66,19 @@ public final class ClusterCheck {
         if (status.path("peers_overridden").asBoolean()) {
             findings.add(Diagnosis.warning(
                     status.path("node").asText()
-                            + " runs in its stored ensemble, which differs from zookeeper.embedded.peers",
-                    "set peers and server-id as identity/ensemble in its data directory has them; if that file"
-                            + " has no voter lines, leave peers out"));
+                            + " uses the list of voters stored in its data directory, which differs from"
+                            + " zookeeper.embedded.peers",
+                    "set peers and server-id to match the file identity/ensemble in the node's data"
+                            + " directory; if that file lists no voters, remove the peers setting"));
         }
     }
 
     private void rights(JsonNode access) {
         if (access.path("mode").asText().equals("off")) {
             findings.add(Diagnosis.warning(
-                    "whoever reaches a node may read and write everything",
-                    "docs/operating/security.md turns on certificates and rights; on a laptop this is fine"));
+                    "access control is off, so anyone who can reach a node can read and write all data",
+                    "see docs/operating/security.md to enable TLS and access control; for local"
+                            + " development, you can ignore this"));
         }
     }
 

@@ -32,7 +32,7 @@ public final class ConfigCheck {
     public static List<Diagnosis> of(NodeConfig config, Optional<Path> folder) {
         var check = new ConfigCheck(config);
         check.findings.add(Diagnosis.ok("the settings are valid"
-                + folder.map(place -> " for a node that starts in " + place + ", where its files are")
+                + folder.map(place -> " if the node is started in " + place + ", the directory that contains its files")
                         .orElse("")));
         check.data();
         check.ports();
@@ -48,17 +48,17 @@ public final class ConfigCheck {
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
             findings.add(Diagnosis.error(
-                    "this user cannot write to " + existing,
-                    "run the check as the user of the node, or give them " + existing));
+                    "the current user cannot write to " + existing,
+                    "run this check as the user who runs the node, or give that user write access to " + existing));
             return;
         }
         long free = existing.toFile().getUsableSpace();
         long reserve = config.storage().reserveBytes();
         if (free < reserve) {
             findings.add(Diagnosis.error(
-                    (free >> 20) + " MiB are free in " + existing + ", and storage.reserve asks for "
+                    (free >> 20) + " MiB are free in " + existing + ", but storage.reserve requires "
                             + Units.formatBytes(reserve),
-                    "free some space, or choose another data.directory"));
+                    "free some disk space, or choose another data.directory"));
         } else {
             findings.add(Diagnosis.ok((free >> 20) + " MiB are free for the data in " + directory));
         }
@@ -88,14 +88,15 @@ public final class ConfigCheck {
             findings.add(Diagnosis.ok("port " + port + " is free at " + address));
         } catch (UnknownHostException unknown) {
             findings.add(Diagnosis.error(
-                    "no address is known for " + address + ", where the node has " + setting + " " + port,
-                    "give an address of this machine"));
+                    "cannot resolve the host " + address + ", on which the node should listen (" + setting + ": " + port
+                            + ")",
+                    "configure an address that belongs to this machine"));
         } catch (IOException taken) {
             findings.add(Diagnosis.error(
-                    "the node cannot listen at " + address + ", port " + port + ": " + taken.getMessage(),
+                    "the node cannot listen on " + address + ", port " + port + ": " + taken.getMessage(),
                     LocalAddress.problem(address).isPresent()
-                            ? "give an address of this machine"
-                            : "if it runs already, this is as it should be; else choose another " + setting));
+                            ? "configure an address that belongs to this machine"
+                            : "this is expected if the node is already running; otherwise choose another " + setting));
         }
     }
 
@@ -109,15 +110,16 @@ public final class ConfigCheck {
                     findings.add(Diagnosis.ok("the certificates are valid"));
                 }
             } catch (NodeCertificates.Unusable unusable) {
-                findings.add(
-                        Diagnosis.error(
-                                String.valueOf(unusable.getMessage()),
-                                "correct the file, its permissions or its password; to renew a certificate from parley cert create, run that command with the same --out"));
+                findings.add(Diagnosis.error(
+                        String.valueOf(unusable.getMessage()),
+                        "fix the file, its permissions or its password; to renew a certificate"
+                                + " from parley cert create, run that command with the same --out"));
             }
         } else if (!config.isForThisMachine() && !config.http().allowPlaintext()) {
             findings.add(Diagnosis.warning(
-                    "other machines can reach the node, and nothing is encrypted",
-                    "make certificates with parley cert create, or say with http.allow-plaintext that this is meant"));
+                    "other machines can reach the node, but its traffic is not encrypted",
+                    "create certificates with parley cert create, or set http.allow-plaintext if this"
+                            + " is intended"));
         }
     }
 }

@@ -22,16 +22,14 @@ import picocli.CommandLine.Option;
 /** {@code parley doctor}: what is wrong, and how to mend it. */
 @Command(
         name = "doctor",
-        description =
-                "Says what is wrong with a cluster, or with the settings of a node, and how to mend it. Exit 1 when"
-                        + " something keeps it from working.")
+        description = "Diagnoses problems in a cluster or in a node's settings, and suggests fixes. Exits"
+                + " with 1 if it finds an error; warnings do not affect the exit code.")
 public final class DoctorCommand extends AskingCommand implements IExitCodeGenerator {
     @Option(
             names = "--config",
             paramLabel = "<file>",
-            description =
-                    "Looks at this node.yaml, and whether a node could start with it here, instead of at a running"
-                            + " node.")
+            description = "Check whether a node could start on this machine with this node.yaml, instead of"
+                    + " checking a running cluster.")
     private Optional<Path> config = Optional.empty();
 
     private boolean works = true;

@@ -25,7 +25,8 @@ public final class ExternalEnsembleCheck {
             return of(ExternalServers.survey(config, ensemble), config.storage().logBytesMax());
         } catch (StartFailure | UncheckedIOException unreadable) {
             return List.of(Diagnosis.warning(
-                    "ZooKeeper was not checked: " + unreadable.getMessage(), "run the check again when that is fixed"));
+                    "ZooKeeper was not checked: " + unreadable.getMessage(),
+                    "fix that problem, and run parley doctor again"));
         }
     }
 
@@ -48,10 +49,11 @@ public final class ExternalEnsembleCheck {
         return switch (survey) {
             case EnsembleSurvey.Silent silent ->
                 Diagnosis.warning(
-                        server + " does not answer, or has no majority",
+                        server + " does not respond, or has no quorum",
                         "check zookeeper.connect, the network, and whether both sides use TLS");
             case EnsembleSurvey.Unusable(String reason) -> Diagnosis.error(server + " cannot be used", reason);
-            case EnsembleSurvey.Usable usable -> Diagnosis.ok(server + " is 3.6 or newer, and admits this node");
+            case EnsembleSurvey.Usable usable ->
+                Diagnosis.ok(server + " is 3.6 or newer, and accepts connections from this node");
         };
     }
 
@@ -62,8 +64,8 @@ public final class ExternalEnsembleCheck {
             case NEEDS_SECRET ->
                 Diagnosis.warning(
                         "nodes send the cluster's secret to this ZooKeeper",
-                        "that is expected if the servers run in Parley's nodes; otherwise upgrade all nodes, and then"
-                                + " exchange the secret");
+                        "this is expected if ZooKeeper is embedded in Parley's nodes; otherwise upgrade"
+                                + " all nodes, and then rotate the cluster's secret");
         };
     }
 
@@ -73,12 +75,13 @@ public final class ExternalEnsembleCheck {
             findings.add(Diagnosis.warning(
                     "the hard quota of " + quota.bytes() + " bytes on " + quota.path()
                             + " is less than twice log.bytes-max",
-                    "ask for at least " + Units.formatBytes(2 * logBytesMax) + ", or lower log.bytes-max"));
+                    "ask the ZooKeeper administrator for at least " + Units.formatBytes(2 * logBytesMax)
+                            + ", or lower log.bytes-max"));
         }
         if (quota.znodes() >= 0) {
             findings.add(Diagnosis.warning(
                     "a hard quota limits " + quota.path() + " to " + quota.znodes() + " znodes",
-                    "ask for this limit to be removed, because each entry of the log is a znode"));
+                    "ask the ZooKeeper administrator to remove this limit, because each log entry is a znode"));
         }
         return findings;
     }

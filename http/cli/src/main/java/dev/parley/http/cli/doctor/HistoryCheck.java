@@ -32,10 +32,11 @@ public final class HistoryCheck {
         String problem = status.path("problem").asText();
         if (problem.startsWith("history-conflict")) {
             findings.addFirst(Diagnosis.error(
-                    status.path("node").asText() + " serves nothing: " + problem,
+                    status.path("node").asText() + " is not serving requests: " + problem,
                     findings.isEmpty()
-                            ? "no node with the other history answers now; if you have given that history up, restart this node,"
-                                    + " and otherwise start those nodes and run parley doctor again"
+                            ? "no node with the conflicting history is responding; if you have discarded"
+                                    + " that history, restart this node, and otherwise start those nodes and run"
+                                    + " parley doctor again"
                             : ""));
         }
         return findings;

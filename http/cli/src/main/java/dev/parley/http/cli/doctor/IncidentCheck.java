@@ -19,13 +19,16 @@ public final class IncidentCheck {
         String node = status.path("node").asText();
         List<Diagnosis> findings = new ArrayList<>();
         if (system.path("status").asText().equals("leaving")) {
-            findings.add(Diagnosis.warning(node + " is drained, and stays so until it stops", "restart it"));
+            findings.add(Diagnosis.warning(
+                    node + " is drained, and remains drained until it is restarted",
+                    "restart the node to put it back into service"));
         } else if (status.path("ready").asBoolean()) {
             // Without a quorum, several parts count as failed although none has crashed.
             for (JsonNode part : system.path("failed")) {
                 findings.add(Diagnosis.warning(
-                        "the part " + part.asText() + " of " + node + " has failed",
-                        "its log says why; restart the node if the part stays down"));
+                        "the component " + part.asText() + " of " + node + " has failed",
+                        "see the node's log file for the cause; restart the node if the component does"
+                                + " not recover"));
             }
         }
         // A conflict between histories is reported by HistoryCheck for as long as it lasts.
@@ -34,11 +37,12 @@ public final class IncidentCheck {
                 .toList();
         if (!events.isEmpty()) {
             JsonNode last = events.getLast();
-            findings.add(
-                    Diagnosis.warning(
-                            "at " + last.path("at").asText() + ", "
-                                    + last.at("/data/what").asText(),
-                            "a majority repairs this by itself; of two nodes, stop the wrong one, rename its tables/ and start it"));
+            findings.add(Diagnosis.warning(
+                    "at " + last.path("at").asText() + ", "
+                            + last.at("/data/what").asText(),
+                    "the cluster repairs this automatically if a majority agrees; with only two"
+                            + " nodes, stop the one with the wrong data, rename its tables/ directory and"
+                            + " start it again"));
         }
         return findings;
     }

@@ -76,13 +76,13 @@ final class MemberCheck {
         if (state(member).equals("suspected")) {
             // The node still has its session, so its removal would be refused.
             return Diagnosis.warning(
-                    id + " does not answer the other nodes" + effectOnLog(id),
-                    "check that it runs, and that the other nodes reach "
+                    id + " is not responding to the other nodes" + effectOnLog(id),
+                    "check that the node is running, and that the other nodes can reach "
                             + member.path("url").asText());
         }
         return Diagnosis.warning(
-                id + " is away" + effectOnLog(id),
-                hasQuorum ? "start it, or forget it: parley members remove " + id : "start it");
+                id + " is down or disconnected" + effectOnLog(id),
+                hasQuorum ? "start it, or remove it from the cluster: parley members remove " + id : "start it");
     }
 
     private String effectOnLog(String id) {
@@ -94,8 +94,9 @@ final class MemberCheck {
     private Diagnosis missingVoter(String id) {
         if (running.contains(id)) {
             return Diagnosis.warning(
-                    "the voter " + id + " runs, but its ZooKeeper server does not serve",
-                    "wait until it has caught up; otherwise its log file says what keeps the server from joining");
+                    "the voter " + id + " is running, but its ZooKeeper server is not serving",
+                    "wait for the voter to catch up; if it does not, its log file shows why the server"
+                            + " cannot join");
         }
         String what = "the voter " + id + " is down" + effectOnLog(id);
         if (!hasQuorum) {
@@ -118,14 +119,14 @@ final class MemberCheck {
     private Diagnosis memberMajority() {
         if (members.size() == 1) {
             return Diagnosis.warning(
-                    "one node alone has no second copy of the data",
+                    "the cluster has only one node, so the data is not replicated",
                     "add two nodes with --join" + (voters.isObject() ? " and promote them" : "")
-                            + ", or make backups: parley backup");
+                            + ", or take regular backups: parley backup");
         }
         if (spareMembers() > 0) {
-            return Diagnosis.ok(running.size() + " nodes are there");
+            return Diagnosis.ok(running.size() + " nodes are running");
         }
-        String count = running.size() + " of " + members.size() + " members run";
+        String count = running.size() + " of " + members.size() + " members are running";
         String effect = "the configuration cannot be changed, and all writes stop when the log is full";
         String remedy = running.size() == members.size()
                 ? "add a node with --join"

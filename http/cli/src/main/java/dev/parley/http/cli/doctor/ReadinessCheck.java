@@ -5,16 +5,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** Explains why a node is not ready. The most specific cause comes first, because a broken node may have lost its quorum as well. */
 final class ReadinessCheck {
 
-    private static final String RECOVER = "stop all nodes and run parley recover --new-log on the most advanced one";
+    private static final String RECOVER = "stop all nodes and run parley recover --new-log on the most up-to-date one";
     private static final String REJOIN =
-            "If the other nodes serve, move this node's data directory aside, and start the node with its peers or with --join.";
+            "If the other nodes are serving, move this node's data directory aside, and start the node"
+                    + " with its peers or with --join.";
 
     private ReadinessCheck() {}
 
     static Diagnosis explain(String node, JsonNode ready, JsonNode status, boolean majorityIsRunning) {
         String problem = status.path("problem").asText();
         if (!problem.isEmpty()) {
-            return Diagnosis.error(node + " serves nothing: " + problem, remedyFor(problem));
+            return Diagnosis.error(node + " is not serving requests: " + problem, remedyFor(problem));
         }
         if (status.has("rebuild")) {
             return rebuild(node, status.path("rebuild"));
@@ -25,13 +26,14 @@ final class ReadinessCheck {
         boolean mayBeLost = waitingFor.isEmpty() || waitingFor.contains("no majority");
         if (!zookeeper.equals("connected")) {
             return Diagnosis.error(
-                    node + " has no quorum: " + (waitingFor.isEmpty() ? "its ZooKeeper is " + zookeeper : waitingFor),
+                    node + " has no quorum: "
+                            + (waitingFor.isEmpty() ? "its ZooKeeper connection is " + zookeeper : waitingFor),
                     remedyForNoQuorum(status, mayBeLost, majorityIsRunning));
         }
         if (!waitingFor.isEmpty()) {
             return Diagnosis.error(
                     node + " cannot join its cluster: " + waitingFor,
-                    "correct that, and restart the node if you change its settings"
+                    "fix the cause, and restart the node if you change its settings"
                             + (waitingFor.contains(" is empty") ? "; if ZooKeeper has lost its data, " + RECOVER : ""));
         }
         if (ready.path("missing").valueStream().map(JsonNode::asText).anyMatch("gateway"::equals)) {
@@ -40,20 +42,22 @@ final class ReadinessCheck {
                     "use another node until this one has been restarted");
         }
         return Diagnosis.error(
-                node + " is not ready: " + ready.path("detail").asText("no reason is given"),
-                "its log says more; docs/operating/recovery.md has a section for each reason");
+                node + " is not ready: " + ready.path("detail").asText("the node reported no reason"),
+                "see the node's log file for details; docs/operating/recovery.md has a section for each" + " reason");
     }
 
     /** A recovery can lose writes, so it is not advised while the voters are known to run. */
     private static String remedyForNoQuorum(JsonNode status, boolean mayBeLost, boolean majorityIsRunning) {
         if (status.at("/zookeeper/mode").asText().equals("external") && !status.has("voters")) {
-            return "check that a majority of ZooKeeper's servers runs, and that this node reaches them at the addresses from zookeeper.connect or --join"
+            return "check that a majority of the ZooKeeper servers is running, and that this node can reach"
+                    + " them at the addresses from zookeeper.connect or --join"
                     + (mayBeLost ? "; if those servers are lost for good, see docs/operating/recovery.md" : "");
         }
         if (majorityIsRunning) {
-            return "enough nodes are running, so check that they reach each other's ZooKeeper ports, and that their disks have space";
+            return "enough nodes are running, so check that they can reach each other's ZooKeeper ports, and"
+                    + " that their disks have free space";
         }
-        return "start the other nodes, or see whether they reach each other's ZooKeeper ports"
+        return "start the other nodes, or check that they can reach each other's ZooKeeper ports"
                 + (mayBeLost ? "; if a majority is lost for good, " + RECOVER : "");
     }
 
@@ -61,26 +65,30 @@ final class ReadinessCheck {
         String why = rebuild.path("why").asText();
         if (rebuild.path("state").asText().equals("waiting")) {
             return Diagnosis.error(
-                    node + " needs the tables of another node, and none offers them: " + why,
+                    node + " needs to copy the tables of another node, but no node can provide them: " + why,
                     "start a node that has the data; if there is none, restore a backup into an empty directory: parley restore");
         }
         return Diagnosis.error(
                 node + " is copying the tables of " + rebuild.path("from").asText() + ": " + why,
-                "wait; the node continues by itself");
+                "wait for the copy to finish; the node then resumes automatically");
     }
 
     private static String remedyFor(String problem) {
         // A running node appends a detail to the code.
         return switch (problem.split(":", 2)[0]) {
             case "log-behind-replica" ->
-                "ZooKeeper lacks the log of this node's tables. " + REJOIN
-                        + " Otherwise check zookeeper.connect, bring ZooKeeper's data back, or " + RECOVER;
+                "ZooKeeper does not have the log that belongs to this node's tables. " + REJOIN
+                        + " Otherwise check zookeeper.connect, restore ZooKeeper's data, or " + RECOVER;
             case "entry-of-newer-format" -> "start the version of Parley that the other nodes run";
-            case "no-access" -> "ZooKeeper knows this cluster by another secret; give that one with --secret-file";
+            case "no-access" ->
+                "this node's secret differs from the one that protects the cluster's data in ZooKeeper;"
+                        + " pass the correct secret with --secret-file";
             case "entry-damaged", "segment-missing", "bad-root", "bad-name" ->
                 "the log in ZooKeeper is damaged. " + REJOIN + " Otherwise " + RECOVER
                         + "; if the command refuses the log, move zookeeper/ out of that node's directory first";
-            default -> "keep its data and its log file, start it again, and report the fault if it comes back";
+            default ->
+                "keep the node's data directory and log file, restart the node, and report a bug if the"
+                        + " problem recurs";
         };
     }
 }

@@ -15,8 +15,9 @@ public final class RoleOverlapCheck {
         return roles.stream()
                 .filter(role -> roles.stream().anyMatch(role::reaches))
                 .map(role -> Diagnosis.warning(
-                        "the role " + role.name() + " also covers the names of " + reachedBy(role, roles),
-                        "narrow it with parley role put, or reset it with: parley app new " + role.user()
+                        "the permissions of the role " + role.name() + " also cover names that belong to "
+                                + reachedBy(role, roles),
+                        "restrict the role with parley role put, or reset it with: parley app new " + role.user()
                                 + " --out <file>"))
                 .toList();
     }

@@ -41,7 +41,7 @@ public final class SecretsCheck {
                 secrets.path("missing_keys").valueStream().map(JsonNode::asText).collect(Collectors.joining(" and "));
         return Optional.of(
                 missing.isEmpty()
-                        ? Diagnosis.error(what, "parley config secrets lists them with the reasons")
+                        ? Diagnosis.error(what, "run parley config secrets to see which secrets are affected, and why")
                         : Diagnosis.error(
                                 what + ", because it lacks the key " + missing,
                                 "add the key to its config.key-file and restart the node; parley config secrets lists the secrets"));

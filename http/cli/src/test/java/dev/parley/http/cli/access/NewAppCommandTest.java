@@ -87,7 +87,7 @@ final class NewAppCommandTest {
             assertTrue(may("orders", permission), permission);
         }
         run("doctor");
-        assertFalse(printed.toString().contains("also covers"), printed::toString);
+        assertFalse(printed.toString().contains("also cover"), printed::toString);
     }
 
     @Test
@@ -96,7 +96,7 @@ final class NewAppCommandTest {
         run("role", "put", "app-orders", "write key orders/*", "read config orders-*");
         run("doctor");
         assertTrue(
-                printed.toString().contains("the role app-orders also covers the names of orders-api"),
+                printed.toString().contains("the role app-orders also cover names that belong to orders-api"),
                 printed::toString);
     }
 

@@ -33,12 +33,12 @@ final class ClusterCheckTest {
     void whatKeepsANodeFromServingIsAnError() throws IOException {
         assertEquals(
                 List.of(Diagnosis.error(
-                        "n1 has no quorum: its ZooKeeper is suspended",
-                        "start the other nodes, or see whether they reach each other's ZooKeeper ports; if a majority is lost for good,"
-                                + " stop all nodes and run parley recover --new-log on the most advanced one")),
+                        "n1 has no quorum: its ZooKeeper connection is suspended",
+                        "start the other nodes, or check that they can reach each other's ZooKeeper ports; if a majority is lost for good,"
+                                + " stop all nodes and run parley recover --new-log on the most up-to-date one")),
                 troubles("{'detail':'no'}", NO_QUORUM, "{}", ENFORCED));
         assertEquals(
-                "n1 refuses writes: 100 MiB are free in /data, and storage.reserve asks for 256 MiB",
+                "n1 refuses writes: 100 MiB are free in /data, but storage.reserve requires 256 MiB",
                 troubles(
                                 "{'ready':true,'disk':{'directory':'/data','free_bytes':104857600,'reserve_bytes':268435456}}",
                                 STATUS,
@@ -57,9 +57,10 @@ final class ClusterCheckTest {
 
         assertEquals(2, found.size());
         assertEquals(
-                "start it, or forget it: parley members remove n3",
+                "start it, or remove it from the cluster: parley members remove n3",
                 found.getFirst().remedy());
-        assertTrue(found.getFirst().what().startsWith("n3 is away, and the log grows"), found::toString);
+        assertTrue(
+                found.getFirst().what().startsWith("n3 is down or disconnected, and the log grows"), found::toString);
     }
 
     @Test
@@ -70,7 +71,7 @@ final class ClusterCheckTest {
 
         assertEquals(
                 List.of(
-                        "n1 runs in its stored ensemble, which differs from zookeeper.embedded.peers",
+                        "n1 uses the list of voters stored in its data directory, which differs from zookeeper.embedded.peers",
                         "the voter n0 is down",
                         "2 of 3 voters are up, and one more failure stops all writes"),
                 troubles(READY, status, THREE, ENFORCED).stream()
@@ -81,12 +82,12 @@ final class ClusterCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'rebuild':{'state':'waiting','why':'page 3 is damaged'} | page 3 is damaged     | parley restore
-            'rebuild':{'state':'fetching','from':'http://n2'}       | tables of http://n2   | continues by itself
+            'rebuild':{'state':'fetching','from':'http://n2'}       | tables of http://n2   | resumes automatically
             'problem':'log-behind-replica'                          | log-behind-replica    | parley recover --new-log
             'problem':'entry-of-newer-format'                       | entry-of-newer-format | start the version
             'problem':'no-access'                                   | no-access             | --secret-file
             'problem':'segment-missing: entry 7'                    | segment-missing       | is damaged
-            'problem':'internal-error'                              | internal-error        | report the fault
+            'problem':'internal-error'                              | internal-error        | report a bug
             'waiting_for':'ZooKeeper is empty'                      | ZooKeeper is empty    | parley recover --new-log
             """)
     void aStateThatLastsIsNamedWithItsRemedy(String field, String what, String remedy) throws IOException {
@@ -104,9 +105,9 @@ final class ClusterCheckTest {
 
         assertEquals(
                 List.of(
-                        "n1 has set damaged tables aside in tables.damaged-1",
-                        "n2 is away",
-                        "only 1 of 2 members run, so the configuration cannot be changed, and all writes stop when the log is full"),
+                        "n1 has moved damaged tables to tables.damaged-1",
+                        "n2 is down or disconnected",
+                        "only 1 of 2 members are running, so the configuration cannot be changed, and all writes stop when the log is full"),
                 troubles(READY, status, members, ENFORCED).stream()
                         .map(Diagnosis::what)
                         .toList());
@@ -126,12 +127,12 @@ final class ClusterCheckTest {
         JsonNode none = json("{'events':[]}");
 
         assertEquals(
-                List.of("the part hooks of n1 has failed", "at noon, n1 and n2 differ"),
+                List.of("the component hooks of n1 has failed", "at noon, n1 and n2 differ"),
                 IncidentCheck.of(ready, crashed, diverged).stream()
                         .map(Diagnosis::what)
                         .toList());
         assertEquals(
-                "restart it",
+                "restart the node to put it back into service",
                 IncidentCheck.of(ready, json("{'status':'leaving'}"), none)
                         .getFirst()
                         .remedy());
@@ -144,7 +145,7 @@ final class ClusterCheckTest {
             VVV     | true  | false | 1 may fail                                | parley members
             VVVm    | true  | false | members remove n4                         | may fail
             VVVVVm  | true  | false | 1 may fail                                | replace
-            VVvmm   | true  | true  | only 2 of 5 members run                   | promote
+            VVvmm   | true  | true  | only 2 of 5 members are running           | promote
             VVv     | true  | false | replace n3 <new>                          | promote
             VVvM    | true  | false | replace n3 n4 && parley members remove n3 | --join
             VVVvvM  | true  | false | replace n5 <new>                          | replace n5 n6

@@ -114,7 +114,7 @@ final class NodeFileTest {
         assertEquals(
                 ExitCode.FAILED,
                 run(Map.of(), "doctor", "--config", file(free, more).toString()));
-        assertTrue(out.toString().contains("for a node that starts in " + directory), out + "" + err);
+        assertTrue(out.toString().contains("if the node is started in " + directory), out + "" + err);
         assertTrue(out.toString().contains("choose another etcd.port"), out.toString());
     }
 }

@@ -57,7 +57,7 @@ final class AnswerParser {
             switch (state) {
                 case BODY, CHUNK -> skip(bytes);
                 case STATUS, HEADER, CHUNK_SIZE, CHUNK_END, TRAILER -> readLine(bytes);
-                case DONE -> throw new IllegalStateException("fed after the end");
+                case DONE -> throw new IllegalStateException("received data after the end of the response");
             }
         }
         return state == State.DONE;
@@ -92,7 +92,8 @@ final class AnswerParser {
             }
             if (lineBytes == line.length) {
                 if (lineBytes >= LINE_BYTES_MAX) {
-                    throw new IllegalStateException("a line of the answer is longer than " + LINE_BYTES_MAX);
+                    throw new IllegalStateException(
+                            "a line of the response is longer than " + LINE_BYTES_MAX + " bytes");
                 }
                 line = Arrays.copyOf(line, 2 * lineBytes);
             }
@@ -106,7 +107,7 @@ final class AnswerParser {
         switch (state) {
             case STATUS -> {
                 if (text.length() < 12 || !text.startsWith("HTTP/1.")) {
-                    throw new IllegalStateException("not an HTTP answer: " + text);
+                    throw new IllegalStateException("the server did not send an HTTP response: " + text);
                 }
                 status = Integer.parseInt(text.substring(9, 12));
                 state = State.HEADER;
@@ -119,7 +120,8 @@ final class AnswerParser {
             }
             case CHUNK_END -> state = State.CHUNK_SIZE;
             case TRAILER -> state = text.isEmpty() ? State.DONE : State.TRAILER;
-            case BODY, CHUNK, DONE -> throw new IllegalStateException("no line expected in " + state);
+            case BODY, CHUNK, DONE ->
+                throw new IllegalStateException("unexpected line in the response (parser state " + state + ")");
         }
     }
 

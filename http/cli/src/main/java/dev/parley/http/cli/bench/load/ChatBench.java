@@ -153,7 +153,8 @@ public final class ChatBench implements AutoCloseable {
             read(100);
         }
         if (present < plan.people()) {
-            throw new IllegalStateException(present + " of " + plan.people() + " people got in, " + dropped + " out");
+            throw new IllegalStateException(present + " of " + plan.people() + " clients joined the chat room, and "
+                    + dropped + " were disconnected");
         }
     }
 
@@ -184,7 +185,7 @@ public final class ChatBench implements AutoCloseable {
             return; // counted as dropped when its end is read
         }
         if (frame.hasRemaining()) {
-            throw new IllegalStateException("a node does not read what is sent");
+            throw new IllegalStateException("a node has stopped reading chat messages");
         }
     }
 

@@ -113,7 +113,7 @@ public record Comparison(Load load, List<Round> rounds) {
                 ours,
                 theirs,
                 "ratio",
-                "of the rounds",
+                "ratio range",
                 "p99 in ms",
                 "p50 in ms");
     }

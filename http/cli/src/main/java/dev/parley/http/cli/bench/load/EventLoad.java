@@ -73,7 +73,7 @@ final class EventLoad {
         selector.select(20);
         for (SelectionKey key : selector.selectedKeys()) {
             if (((SocketChannel) key.channel()).read(incoming.clear()) < 0) {
-                throw new IOException("a stream of events ended");
+                throw new IOException("an event stream ended unexpectedly");
             }
             count(incoming.flip(), (Progress) key.attachment());
         }

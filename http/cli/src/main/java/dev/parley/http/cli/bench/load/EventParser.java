@@ -47,7 +47,7 @@ final class EventParser {
     private void head(byte unit) {
         if (unit == '\n') {
             if (lineFeeds == 0 && !text().contains(" 200")) {
-                throw new IllegalStateException("refused: " + text());
+                throw new IllegalStateException("the server refused the watch: " + text());
             }
             lineFeeds++;
             if (lineBytes <= 1) {

@@ -48,8 +48,8 @@ final class FrameParser {
         for (int end = 3; end < unread.limit(); end++) {
             if (content[end] == '\n' && content[end - 2] == '\n') {
                 if (!Arrays.equals(ACCEPTED, Arrays.copyOfRange(content, STATUS_AT, STATUS_AT + 3))) {
-                    throw new IllegalStateException(
-                            "refused: " + new String(content, 0, end).lines().findFirst());
+                    throw new IllegalStateException("the server refused the WebSocket connection: "
+                            + new String(content, 0, end).lines().findFirst());
                 }
                 unread.position(end + 1);
                 return true;
@@ -82,7 +82,7 @@ final class FrameParser {
     /** A frame from a client. Its mask is zero, so that the payload stays as it is. */
     static ByteBuffer masked(int opcode, byte[] payload) {
         if (payload.length > 0xFFFF) {
-            throw new IllegalArgumentException("a frame of " + payload.length + " bytes");
+            throw new IllegalArgumentException("a WebSocket frame of " + payload.length + " bytes is too large");
         }
         ByteBuffer frame = ByteBuffer.allocate(8 + payload.length).put((byte) (0x80 | opcode));
         if (payload.length < 126) {

@@ -229,7 +229,7 @@ final class GrpcSession {
             case SETTINGS -> onSettings(flags, payload);
             case PING -> onPing(flags, payload);
             case WINDOW_UPDATE -> onWindowUpdate(streamId, payload.getInt());
-            case GOAWAY -> throw new IOException("the server ended the connection");
+            case GOAWAY -> throw new IOException("the server closed the connection");
             default -> {}
         }
         if (type == RST_STREAM || ((type == DATA || type == HEADERS) && (flags & END_STREAM) != 0)) {
@@ -277,7 +277,7 @@ final class GrpcSession {
             }
             int length = stream.messageHeader.clear().getInt(1);
             if (length < 0 || length > MESSAGE_BYTES_MAX) {
-                throw new IOException("a response has " + Integer.toUnsignedString(length) + " bytes");
+                throw new IOException("a response of " + Integer.toUnsignedString(length) + " bytes is too large");
             }
             message = ByteBuffer.allocate(length);
             stream.message = message;

@@ -152,7 +152,8 @@ final class Requests {
     private static String find(Pattern pattern, String answer) {
         Matcher found = pattern.matcher(answer);
         if (!found.find()) {
-            throw new IllegalStateException("the lock was granted without a name for it: " + answer);
+            throw new IllegalStateException(
+                    "the response that granted the lock does not identify the holder: " + answer);
         }
         return found.group(1);
     }

@@ -78,7 +78,7 @@ final class TlsWire implements Wire {
         SSLEngineResult result = engine.wrap(from, outgoing);
         outgoing.flip();
         if (result.getStatus() == Status.CLOSED) {
-            throw new IOException("the node ended TLS");
+            throw new IOException("the node closed the TLS connection");
         }
         flush();
     }

@@ -81,7 +81,8 @@ public final class WatchBench implements AutoCloseable {
             read(100);
         }
         if (ready < plan.watchers()) {
-            throw new IllegalStateException(ready + " of " + plan.watchers() + " streams began, " + broken + " broke");
+            throw new IllegalStateException(
+                    ready + " of " + plan.watchers() + " watches started, and " + broken + " failed");
         }
     }
 

@@ -57,7 +57,9 @@ public final class ZooKeeperLoad {
                 case FILL -> client.create(path(filled.getAndIncrement() % plan.keys()), value, answer);
                 case PUT -> client.set(path(ThreadLocalRandom.current().nextInt(plan.keys())), value, answer);
                 case GET -> client.syncAndGet(path(ThreadLocalRandom.current().nextInt(plan.keys())), answer);
-                default -> throw new IllegalArgumentException("ZooKeeper is not compared by " + plan.workload());
+                default ->
+                    throw new IllegalArgumentException(
+                            "the comparison with ZooKeeper does not support the workload " + plan.workload());
             }
         }
 
