@@ -12,26 +12,31 @@
 // refuses markup in strings, inline styles and other origins.
 //
 // ConsoleBrowserTest does a job on each page, and checks there that everybody can read it.
-import { get, onUnauthenticated, session } from './lib/api.js';
+import { fetchRaw, get, onUnauthenticated, session } from './lib/api.js';
 import { fill, h, repeat } from './lib/dom.js';
 import { openGoto } from './lib/goto.js';
 import { icon } from './lib/icons.js';
-import { ask, button, choice, failure, loading, menu } from './lib/parts.js';
-import { askToSignIn, finishSignIn, hasJustSignedIn, signOut } from './lib/signin.js';
+import { ask, button, choice, empty, failure, heading, loading, menu } from './lib/parts.js';
+import { accessMode, mayAll, maySome, setAccess, userName } from './lib/permissions.js';
+import { askToSignIn, finishSignIn, hasJustSignedIn, signInOptions, signOut } from './lib/signin.js';
 
+const readsSome = (...kinds) => () => kinds.some((kind) => maySome('read', kind));
+
+/** The menu has the pages that the user is allowed to open, and the console starts at the first of them. */
 const PAGES = [
-  { name: 'overview', title: 'Overview', letter: 'o' },
-  { name: 'keys', title: 'Keys', letter: 'k' },
-  { name: 'config', title: 'Configuration', letter: 'c' },
-  { name: 'coordination', title: 'Coordination', letter: 'l' },
-  { name: 'leases', title: 'Leases', letter: 'e' },
-  { name: 'processes', title: 'Processes', letter: 'p' },
-  { name: 'messages', title: 'Messages', letter: 'm' },
-  { name: 'proof', title: 'Proof', letter: 'r' },
-  { name: 'quotas', title: 'Quotas', letter: 'q' },
-  { name: 'access', title: 'Access', letter: 'a' },
-  { name: 'audit', title: 'Audit log', letter: 'u' },
+  { name: 'config', title: 'Configuration', letter: 'c', isAllowed: readsSome('config') },
+  { name: 'overview', title: 'Overview', letter: 'o', isAllowed: readsSome('cluster') },
+  { name: 'keys', title: 'Keys', letter: 'k', isAllowed: readsSome('key') },
+  { name: 'coordination', title: 'Coordination', letter: 'l', isAllowed: readsSome('lock') },
+  { name: 'leases', title: 'Leases', letter: 'e', isAllowed: readsSome('key') },
+  { name: 'processes', title: 'Processes', letter: 'p', isAllowed: readsSome('process') },
+  { name: 'messages', title: 'Messages', letter: 'm', isAllowed: readsSome('chat', 'channel', 'group', 'hook') },
+  { name: 'proof', title: 'Proof', letter: 'r', isAllowed: readsSome('cluster', 'ledger') },
+  { name: 'quotas', title: 'Quotas', letter: 'q', isAllowed: readsSome('key') },
+  { name: 'access', title: 'Access', letter: 'a', isAllowed: () => mayAll('read', 'access'), hasOwnTokens: true },
+  { name: 'audit', title: 'Audit log', letter: 'u', isAllowed: () => mayAll('read', 'access') && mayAll('read', 'cluster') },
 ];
+const allowedPages = () => PAGES.filter((page) => page.isAllowed());
 
 const BASE = new URL('.', import.meta.url).pathname;
 /** On this page the frame sends no requests, because they would open the dialog for signing in. */
@@ -39,11 +44,12 @@ const RETURNS_FROM_ISSUER = location.pathname === `${BASE}signin`;
 const main = h('main', { id: 'main', tabindex: '-1' });
 const links = new Map(PAGES.map(({ name, title, letter }) => [name,
   h('a', { href: `${BASE}${name}`, title: `${title} (g ${letter})` }, icon(name), h('span', title))]));
+const navigation = h('nav', { 'aria-label': 'Pages' });
 let current = { name: '', leave: new AbortController(), update: null };
 
 // -- addresses ----------------------------------------------------------------------------------------------------------------------
 
-const nameOf = (path) => path.slice(BASE.length).split('/')[0] || PAGES[0].name;
+const nameOf = (path) => path.slice(BASE.length).split('/')[0] || (allowedPages()[0] ?? PAGES[0]).name;
 
 function go(changes, { replace = false } = {}) {
   const url = new URL(location.href);
@@ -79,6 +85,10 @@ async function show() {
   fill(main, root);
   try {
     if (!page) throw Object.assign(new Error(`The console has no page named ${name}.`), { title: 'Not found' });
+    if (!page.isAllowed() && !(page.hasOwnTokens && userName())) {
+      fill(root, heading(page.title), noAccess());
+      return;
+    }
     const { open } = await import(`./pages/${name}.js`);
     if (leave.signal.aborted) return;
     fill(root);
@@ -87,6 +97,11 @@ async function show() {
   } catch (problem) {
     fill(root, failure(problem, () => location.reload()));
   }
+}
+
+function noAccess() {
+  if (!userName()) return empty('You are not signed in', 'This cluster requires you to sign in.', button('Sign in', signInAndReload, { kind: 'primary' }));
+  return empty('You do not have access to this page', `The roles of ${userName()} have no permission to read what this page shows. An administrator can grant one.`);
 }
 
 function visit(view) {
@@ -122,7 +137,6 @@ function signIn() {
 async function askWho() {
   const done = await askToSignIn();
   declined = !done;
-  showWho();
   return done;
 }
 
@@ -132,13 +146,34 @@ function afterRefusal() {
   return !declined && signIn();
 }
 
-const who = h('div.who');
+async function signInAndReload() {
+  if (await signIn()) location.reload();
+}
 
-async function showWho() {
-  const access = await get('/v1/access').catch((problem) => ({ mode: problem.status === 401 ? 'enforce' : 'off' }));
-  fill(who, access.mode !== 'off' && (session.token
-    ? menu(access.user ?? 'Signed in', [['Sign out', signOut]], { icon: 'user', kind: 'quiet' })
-    : button('Sign in', async () => { if (await signIn()) location.reload(); }, { icon: 'user', kind: 'quiet' })));
+const who = h('div.who');
+const SIGNED_OUT = { mode: 'enforce', permissions: [] };
+let shownAccess = '';
+
+/** Asks for a sign-in before the first request that needs one, because the audit log would record that request as refused. */
+async function readAccess() {
+  if ((!session.token || declined) && (await signInOptions()).required && (declined || !(await signIn()))) return SIGNED_OUT;
+  return get('/v1/access', { consistency: 'stale' }).catch((problem) => (problem.status === 401 ? SIGNED_OUT : null));
+}
+
+/** Draws the menu and the page at the start, and again whenever the user or the permissions have changed. */
+async function refreshAccess() {
+  const access = await readAccess();
+  const text = JSON.stringify(access);
+  if (text === shownAccess || (!access && shownAccess)) return;
+  shownAccess = text;
+  // If the node cannot tell, all pages are offered, so that an operator can still examine the cluster.
+  if (access) setAccess(access);
+  fill(navigation, allowedPages().map(({ name }) => links.get(name)));
+  fill(who, accessMode() !== 'off' && (userName()
+    ? menu(userName(), [['Your tokens', () => visit('access?view=tokens')], ['Sign out', signOut]], { icon: 'user', kind: 'quiet' })
+    : button('Sign in', signInAndReload, { icon: 'user', kind: 'quiet' })));
+  current.update = null;
+  show();
 }
 
 // -- the frame ----------------------------------------------------------------------------------------------------------------------
@@ -147,12 +182,16 @@ const node = h('div.node', { role: 'status' });
 
 async function showNode() {
   try {
+    if (!mayAll('read', 'cluster')) {
+      await fetchRaw('/livez');
+      fill(node, h('i.dot.good'), h('span', 'Connected'));
+      return;
+    }
     const status = await get('/v1/status');
     fill(node, h('i', { class: `dot ${status.ready ? 'good' : 'warn'}` }), h('span', h('strong', status.node), ` ${status.ready ? status.role : 'not ready'}`));
     node.title = `Cluster ${status.cluster}, version ${status.version}`;
   } catch (problem) {
-    const there = problem.status === 403; // the node answers, but does not tell this user of itself
-    fill(node, h('i', { class: `dot ${there ? 'good' : 'bad'}` }), h('span', there ? h('strong', problem.more.node) : problem.status ? problem.title : 'Reconnecting…'));
+    fill(node, h('i.dot.bad'), h('span', problem.status ? problem.title : 'Reconnecting…'));
   }
 }
 
@@ -165,11 +204,11 @@ function theme(name) {
 }
 
 function shortcuts() {
-  const rows = [['Ctrl k', 'Go to a page or a key'], ...PAGES.map(({ title, letter }) => [`g ${letter}`, `Open ${title}`]), ['/', 'Search on this page'], ['Ctrl s', 'Save and continue editing'], ['?', 'Show this list'], ['Esc', 'Close a dialog or a menu']];
+  const rows = [['Ctrl k', 'Go to a page, service or key'], ...allowedPages().map(({ title, letter }) => [`g ${letter}`, `Open ${title}`]), ['/', 'Search on this page'], ['Ctrl s', 'Save and continue editing'], ['?', 'Show this list'], ['Esc', 'Close a dialog or a menu']];
   ask({ title: 'Keyboard shortcuts', action: 'Done', cancellable: false, body: h('dl.shortcuts', rows.map(([keys, what]) => h('div', h('dt', keys.split(' ').map((key) => h('kbd', key))), h('dd', what)))) });
 }
 
-const goAnywhere = () => openGoto(PAGES, visit);
+const goAnywhere = () => openGoto(allowedPages(), visit);
 
 let afterG = false;
 addEventListener('keydown', (event) => {
@@ -178,7 +217,7 @@ addEventListener('keydown', (event) => {
     goAnywhere();
   }
   if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest?.('input, textarea, select, dialog')) return;
-  const page = afterG && PAGES.find(({ letter }) => letter === event.key);
+  const page = afterG && allowedPages().find(({ letter }) => letter === event.key);
   const search = event.key === '/' && main.querySelector('[type=search]');
   if (page) links.get(page.name).click();
   else if (search) search.focus();
@@ -189,9 +228,9 @@ addEventListener('keydown', (event) => {
 
 fill(document.getElementById('app'),
   h('aside.side',
-    h('a.brand', { href: BASE, 'aria-label': 'Parley, overview' }, h('img', { src: `${BASE}icon.svg`, alt: '', width: 22, height: 22 }), h('span', 'Parley')),
-    h('button.anywhere', { type: 'button', title: 'Go to a page or a key', onclick: goAnywhere }, icon('search'), h('span', 'Go to…'), h('kbd', { 'aria-hidden': 'true' }, 'Ctrl K')),
-    h('nav', { 'aria-label': 'Pages' }, [...links.values()]),
+    h('a.brand', { href: BASE, 'aria-label': 'Parley, home' }, h('img', { src: `${BASE}icon.svg`, alt: '', width: 22, height: 22 }), h('span', 'Parley')),
+    h('button.anywhere', { type: 'button', title: 'Go to a page, service or key', onclick: goAnywhere }, icon('search'), h('span', 'Go to…'), h('kbd', { 'aria-hidden': 'true' }, 'Ctrl K')),
+    navigation,
     h('footer', node, who, h('div.row',
       choice('Theme', [['', 'System theme', 'system'], ['light', 'Light', 'sun'], ['dark', 'Dark', 'moon']], document.documentElement.dataset.theme ?? '', theme),
       button('', shortcuts, { icon: 'keyboard', kind: 'quiet', label: 'Keyboard shortcuts' })))),
@@ -200,7 +239,6 @@ if (RETURNS_FROM_ISSUER) {
   finishSignIn(main.appendChild(h('div.page')));
 } else {
   onUnauthenticated(afterRefusal);
-  repeat(5000, new AbortController().signal, showNode);
-  showWho();
-  show();
+  fill(main, h('div.page', heading('Parley')));
+  repeat(5000, new AbortController().signal, () => refreshAccess().then(showNode));
 }

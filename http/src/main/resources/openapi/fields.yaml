@@ -258,6 +258,13 @@ schemas:
     removed: Up to 20 of the names that would be gone
     problems: Why the resulting configuration cannot be delivered in some form
     warnings: Up to 20 new clashes between names, about which the forms disagree
+    values: With values=true, up to 1,000 of the values that would differ, and about 2 MiB for all profiles together. Secrets stay sealed
+  ValueChange:
+    name: The name that the application sees
+    from: The current value, which may be inherited; absent if the name is not set
+    to: The value after the change; absent if the name would not be set
+    from_omitted: True if the current value was left out because it is larger than 16 KiB
+    to_omitted: True if the new value was left out because it is larger than 16 KiB
   ConfigChanged:
     path: The path, if the request changed one entry
     secrets: The changed paths whose new values contain secrets
@@ -859,6 +866,7 @@ schemas:
     console_url: The only address through which sign-ins with this issuer work
   SignInIssuerList:
     issuers: The issuers that map groups to roles
+    required: True if access control is enforced; absent if the node cannot read its state yet
   SignInRequest:
     console_url: The address at which the browser reaches the cluster
     terminal: True if the console should show the issuer's response for copying, instead of finishing the sign-in
@@ -914,5 +922,7 @@ schemas:
   Access:
     mode: off, observe or enforce
     user: The caller; empty if there is none
+    roles: The caller's roles; present together with permissions
+    permissions: The caller's permissions; absent if access control is not enforced or the caller has all permissions
   AccessMode:
     mode: off, observe or enforce

@@ -132,7 +132,7 @@ configuration:
   GET /v1/config-proposals/<id>:
     {id: getConfigProposal, does: Show a proposal and its votes, ask: /v1/config-proposals/1, query: [read], 200: Proposal}
   POST /v1/config-releases:
-    {id: releaseConfig, does: Change several entries at once, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [change, dry_run, effect], body: Release, example: {changes: [{path: db/host, value: a}, {path: db/port, value: 5432}]}, 200: ConfigChanged, 202: ConfigChanged}
+    {id: releaseConfig, does: Change several entries at once, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [change, dry_run, effect, values], body: Release, example: {changes: [{path: db/host, value: a}, {path: db/port, value: 5432}]}, 200: ConfigChanged, 202: ConfigChanged}
   POST /v1/config-rollbacks:
     {id: rollBackConfig, does: Revert entries to an earlier revision, needs: "The change needs `write config` on the path or prefix.", query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
   GET /v1/config-history:

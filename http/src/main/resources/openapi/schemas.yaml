@@ -83,6 +83,7 @@ parameters:
   unseal: [boolean, "Allow plain text to replace a secret"]
   until: [time, "Return only entries up to this time"]
   user: [text, The name of a user]
+  values: [boolean, "With effect=true, also list the values that each profile gets before and after the change"]
   wait: [duration, "How long a long poll waits, 0s to 5m (default 30s)"]
 
 headers:
@@ -179,7 +180,8 @@ schemas:
   DryRun: {paths: [text], (effect): ChangeEffect, (obstacles): [ChangeObstacle]}
   ChangeObstacle: {type: text, path: text}
   ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer}
-  ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text]}
+  ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text], (values): [ValueChange]}
+  ValueChange: {name: text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean}
   Applied: {after_ms: integer}
   ConfigChanged: {(path): text, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
   Vote: {vote: text, (reason): text}
@@ -316,7 +318,7 @@ schemas:
   Token: {name: text, user: text, expires_at: time or null, revision: integer}
   TokenList: {tokens: [Token], revision: integer}
   SignInIssuer: {name: text, (console_url): text}
-  SignInIssuerList: {issuers: [SignInIssuer]}
+  SignInIssuerList: {issuers: [SignInIssuer], (required): boolean}
   SignInRequest: {console_url: text, (terminal): boolean}
   SignInAttempt: {url: text, attempt: text}
   SessionRequest: {attempt: text, response: text}
@@ -328,5 +330,5 @@ schemas:
   Refusals: {refusals: [Refusal], without_user: [WithoutUser]}
   AuditEntry: {"n": integer, time: time, node: text, (user): text, (address): text, (method): text, (route): text, (objects): [text], (more): boolean, (status): integer, (revision): integer, (request_id): text, (dropped): integer, crc: text}
   AuditPage: {entries: [AuditEntry], damaged: integer, more: boolean, next: text or null}
-  Access: {mode: text, user: text}
+  Access: {mode: text, user: text, (roles): [text], (permissions): [text]}
   AccessMode: {mode: text}

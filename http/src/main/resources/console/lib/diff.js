@@ -71,7 +71,7 @@ export function diff(before, after, labels = ['Before', 'After']) {
     h('div.row.head', h('div.half.old', labels[0]), h('div.half.new', labels[1])), lines);
 }
 
-const gap = (lines) => h('div.gap', `${lines} ${lines === 1 ? 'line' : 'lines'} alike`);
+const gap = (lines) => h('div.gap', `${lines} unchanged ${lines === 1 ? 'line' : 'lines'}`);
 
 function side(kind, text, number, changed) {
   const there = text !== undefined;

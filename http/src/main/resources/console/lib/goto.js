@@ -2,18 +2,20 @@
 import { get } from './api.js';
 import { calmly, fill, h } from './dom.js';
 import { icon } from './icons.js';
+import { mayAll, maySome } from './permissions.js';
 
-const KEYS_SHOWN = 8;
+const MATCHES_SHOWN = 8;
 
 /** @param pages [{ name, title }]. @param visit opens an address such as 'keys?key=a' */
 export function openGoto(pages, visit) {
   if (document.querySelector('dialog.goto')) return;
   let places = [];
   let chosen = 0;
-  const list = h('ul', { id: 'places', role: 'listbox', 'aria-label': 'Places' });
+  let services = [];
+  const list = h('ul', { id: 'places', role: 'listbox', 'aria-label': 'Results' });
   const input = h('input', {
     role: 'combobox', 'aria-expanded': 'true', 'aria-controls': 'places', 'aria-label': 'Go to', autocomplete: 'off', spellcheck: 'false',
-    placeholder: 'Go to a page or a key', oninput() { show([]); keys(); }, onkeydown: press,
+    placeholder: 'Go to a page, service or key', oninput() { show([]); keys(); }, onkeydown: press,
   });
   const dialog = h('dialog.goto', { 'aria-label': 'Go to', onclose() { dialog.remove(); }, onclick(event) { if (event.target === dialog) dialog.close(); } }, input, list);
 
@@ -21,8 +23,10 @@ export function openGoto(pages, visit) {
     const text = input.value.trim();
     places = [
       ...pages.filter(({ title }) => title.toLowerCase().includes(text.toLowerCase())).map(({ name, title }) => ({ sign: name, text: title, to: name })),
+      ...services.filter((name) => text && name.toLowerCase().includes(text.toLowerCase())).slice(0, MATCHES_SHOWN)
+        .map((name) => ({ sign: 'layers', text: name, to: `services?service=${name}` })),
       ...found.map((key) => ({ sign: 'file', text: key, to: `keys?key=${encodeURIComponent(key)}`, mono: true })),
-      ...(text ? [{ sign: 'search', text: `Search names and values for “${text}”`, to: `keys?find=${encodeURIComponent(text)}` }] : []),
+      ...(text && mayAll('read', 'key') ? [{ sign: 'search', text: `Search keys and their values for “${text}”`, to: `keys?find=${encodeURIComponent(text)}` }] : []),
     ];
     chosen = 0;
     draw();
@@ -34,7 +38,7 @@ export function openGoto(pages, visit) {
   }
   const keys = calmly(120, async () => {
     const prefix = input.value.trim();
-    const page = prefix && (await get('/v1/kv', { prefix, keys_only: true, limit: KEYS_SHOWN }).catch(() => null));
+    const page = prefix && mayAll('read', 'key', prefix) && (await get('/v1/kv', { prefix, keys_only: true, limit: MATCHES_SHOWN }).catch(() => null));
     if (page && prefix === input.value.trim()) show(page.items.map((item) => item.key));
   });
   function press(event) {
@@ -53,4 +57,10 @@ export function openGoto(pages, visit) {
   document.body.append(dialog);
   dialog.showModal();
   show([]);
+  if (maySome('read', 'config')) {
+    get('/v1/config-apps').then(({ applications }) => {
+      services = applications.map(({ name }) => name);
+      if (input.value) input.dispatchEvent(new Event('input'));
+    }, () => { /* pages and keys can still be found */ });
+  }
 }

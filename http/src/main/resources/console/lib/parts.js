@@ -55,9 +55,17 @@ export function tell(problem) {
   toast([problem.message, problem.happened].filter(Boolean).join(' '), 'bad');
 }
 
+/** Wraps an action so that its failure becomes a toast, and its result undefined. */
+export const reportingErrors = (action) => (...given) => action(...given).catch(tell);
+
+/** Shown in place of a view that the user may not open. */
+export const notPermitted = (permission) => empty('You do not have access to this view', `You need the permission “${permission}”. An administrator can grant it.`);
+
+const STAY_OPEN = Symbol('stay open');
+
 /**
  * Asks something in a dialog. Escape and the button Cancel close it.
- * @param options title, body (nodes), action (text of the button), kind of the button, wide,
+ * @param options title, body (nodes), action (the button or its text), kind of the button, wide,
  *     cancellable: false omits Cancel from a dialog that only shows something
  * @param options.act does it; the dialog stays open with the error when that throws
  * @returns what `act` gave, or undefined when it was cancelled
@@ -66,20 +74,27 @@ export function ask({ title, body, action = 'OK', kind = 'primary', wide = false
   return new Promise((done) => {
     let result;
     const error = h('p.error', { role: 'alert' });
-    const submit = h('button', { class: `button ${kind}` }, action);
+    let isBusy = false;
+    const submit = action instanceof Node ? action : h('button', { class: `button ${kind}` }, action);
     const form = h('form', {
       async onsubmit(event) {
         event.preventDefault();
-        submit.disabled = true;
+        if (isBusy) return;
+        isBusy = true;
+        submit.ariaDisabled = 'true';
         fill(error);
         try {
-          result = (await act()) ?? true;
-          dialog.close();
+          const outcome = (await act()) ?? true;
+          if (outcome !== STAY_OPEN) {
+            result = outcome;
+            dialog.close();
+          }
         } catch (problem) {
           fill(error, [problem.message, problem.happened].filter(Boolean).join(' '));
           error.scrollIntoView({ block: 'nearest' });
         }
-        submit.disabled = false;
+        isBusy = false;
+        submit.ariaDisabled = null;
       },
     }, h('header', h('h2', title), button('', () => dialog.close(), { icon: 'close', kind: 'quiet', label: 'Close' })),
     h('div.body', body, error),
@@ -87,20 +102,23 @@ export function ask({ title, body, action = 'OK', kind = 'primary', wide = false
     const dialog = h('dialog', { class: wide ? 'wide' : null, 'aria-label': title, onclose() { dialog.remove(); done(result); } }, form);
     document.body.append(dialog);
     dialog.showModal();
-    (dialog.querySelector('.body input, .body textarea, .body select') ?? submit).focus();
+    (dialog.querySelector('.body input, .body textarea, .body select') ?? submit).focus({ preventScroll: true });
   });
 }
+
+/** As `ask`, for a form that leads to another dialog. Cancelling the `next` dialog returns to the form, which keeps its input. */
+export const askThen = ({ next, ...options }) => ask({ ...options, act: async () => (await next()) ?? STAY_OPEN });
 
 /** Asks whether to do something that cannot be undone. @param text says what it breaks. @returns as `ask` */
 export function confirm({ title, text, action, act }) {
   return ask({ title, body: h('p', text), action, kind: 'danger', act });
 }
 
-/** A button that opens a list of commands. @param items [text, run, { icon, kind }], null for a line between them */
+/** A button that opens a list of commands. @param items [text, run, { icon, kind }], null for a line between them, false to skip */
 export function menu(text, items, options = {}) {
   const list = h('div.menu', { popover: 'auto', role: 'menu', onkeydown: move });
   const opener = button(text, () => {
-    fill(list, items.map((item) => (item ? entry(item) : h('hr'))));
+    fill(list, items.map((item) => (item === null ? h('hr') : item && entry(item))));
     list.showPopover();
     place();
     list.querySelector('button')?.focus();

@@ -45,14 +45,18 @@ async function tokenOf(user, password) {
   try {
     return await write('POST', '/v1/access/tokens', { body: { ttl: '12h' }, headers: { Authorization: `Basic ${basic}` } });
   } catch (problem) {
-    throw problem.status === 401 ? new Error('The user name or the password is wrong.') : problem;
+    throw problem.status === 401 ? new Error('The user name or password is incorrect.') : problem;
   }
 }
 
+/** What anybody may know before signing in. @returns { issuers, required }, or {} if the node does not say */
+export function signInOptions() {
+  // During an upgrade, an older node answers with 401, for which lib/api.js would wait for the sign-in dialog.
+  return fetch(addressOf('/v1/access/sign-in'), { cache: 'no-store', signal: AbortSignal.timeout(10_000) }).then((answer) => answer.json()).catch(() => ({}));
+}
+
 async function issuerButtons() {
-  // During an upgrade, an older node answers with 401, for which lib/api.js would wait for this very dialog.
-  const { issuers = [] } = await fetch(addressOf('/v1/access/sign-in'), { cache: 'no-store', signal: AbortSignal.timeout(10_000) })
-    .then((answer) => answer.json()).catch(() => ({}));
+  const { issuers = [] } = await signInOptions();
   const error = h('p.error', { role: 'alert' });
   const buttons = issuers.map(({ name }) => button(`Sign in with ${name}`,
     () => leaveFor(name).catch((problem) => fill(error, problem.message)), { icon: 'user', kind: 'primary' }));

@@ -1,7 +1,7 @@
 // Access control: users, roles and tokens.
-import { get } from '../lib/api.js';
 import { fill, h } from '../lib/dom.js';
 import { choice, heading } from '../lib/parts.js';
+import { accessMode, mayAll } from '../lib/permissions.js';
 import { roleView } from './access/roles.js';
 import { tokenView } from './access/tokens.js';
 import { userView } from './access/users.js';
@@ -21,14 +21,14 @@ export function open({ root, params, signal, go }) {
   const head = heading('Access', actions);
   head.querySelector('h1').after(views);
   root.append(head, mode, place);
-  get('/v1/access', {}, signal).then((access) => fill(mode, NOT_ENFORCED[access.mode]
-    && h('p.notice.warn', h('span', NOT_ENFORCED[access.mode], ' To enforce the permissions, run ', h('code', 'parley access enforce'), '.'))),
-  () => { /* the list below reports the failure */ });
+  fill(mode, NOT_ENFORCED[accessMode()]
+    && h('p.notice.warn', h('span', NOT_ENFORCED[accessMode()], ' To enforce the permissions, run ', h('code', 'parley access enforce'), '.')));
+  const offered = mayAll('read', 'access') ? [...VIEWS.keys()] : ['tokens'];
 
   function update(next) {
-    const name = VIEWS.has(next.get('view')) ? next.get('view') : 'users';
+    const name = offered.includes(next.get('view')) ? next.get('view') : offered[0];
     const hadFocus = views.contains(document.activeElement);
-    fill(views, choice('View', [...VIEWS].map(([value, [title]]) => [value, title]), name, (view) => go({ view })));
+    fill(views, offered.length > 1 && choice('View', [...VIEWS].map(([value, [title]]) => [value, title]), name, (view) => go({ view })));
     if (hadFocus) views.querySelector('[aria-pressed=true]').focus();
     const { node, create } = VIEWS.get(name)[1](signal);
     fill(actions, create);

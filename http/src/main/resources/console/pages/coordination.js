@@ -3,6 +3,7 @@ import { at, get, write } from '../lib/api.js';
 import { fill, h, refill, repeat } from '../lib/dom.js';
 import { ago, count, duration, moment, number, seconds } from '../lib/format.js';
 import { badge, button, confirm, empty, failure, heading, loading, panel, table, toast } from '../lib/parts.js';
+import { may, mayAll } from '../lib/permissions.js';
 
 const PAGE = 100;
 const WAITING_SHOWN = 5;
@@ -40,7 +41,8 @@ export function open({ root, params, signal, go }) {
 
   /** The time that is left of each lease. */
   async function leases(holders) {
-    const ids = [...new Set(holders.map(({ lease }) => lease))].slice(0, LEASES_ASKED);
+    // A request for the lease of another user would be refused.
+    const ids = mayAll('manage', 'key') ? [...new Set(holders.map(({ lease }) => lease))].slice(0, LEASES_ASKED) : [];
     return new Map(await Promise.all(ids.map(async (id) => [id, (await get(at('/v1/leases', id), {}, signal).catch(() => null))?.remaining])));
   }
 
@@ -51,9 +53,9 @@ export function open({ root, params, signal, go }) {
     kind.name === 'elections' && { name: 'Value', kind: 'mono', cell: ({ holder }) => holder && valueOf(holder) },
     { name: 'Since', cell: ({ holder }) => holder?.since && h('time', { datetime: holder.since, title: moment(holder.since) }, ago(holder.since)) },
     { name: 'Fencing token', kind: 'number', cell: ({ holder }) => holder && holder.token },
-    { name: 'Lease expires in', kind: 'number', cell: ({ holder }) => holder && left.get(holder.lease) && duration(seconds(left.get(holder.lease))) },
+    left.size > 0 && { name: 'Lease expires in', kind: 'number', cell: ({ holder }) => holder && left.get(holder.lease) && duration(seconds(left.get(holder.lease))) },
     { name: 'Waiting', cell: ({ item, first }) => first && queue(item.waiting) },
-    { name: '', cell: ({ item, holder }) => holder && button('Release…', () => release(kind, item, holder), { 'aria-label': `Release ${item.name} of ${whoOf(holder)}` }) },
+    { name: '', cell: ({ item, holder }) => holder && may('write', 'lock', item.name) && button('Release…', () => release(kind, item, holder), { 'aria-label': `Release ${item.name} held by ${whoOf(holder)}` }) },
   ].filter(Boolean);
 
   async function release(kind, item, holder) {

@@ -1,6 +1,7 @@
 // Keys: a tree or a list on the left, what is chosen on the right.
-import { h, fill } from '../lib/dom.js';
-import { button, choice, empty, heading, menu, tell } from '../lib/parts.js';
+import { fill, h } from '../lib/dom.js';
+import { button, choice, empty, field, heading, menu, notPermitted, tell } from '../lib/parts.js';
+import { grantedNames, may, mayAll, maySome } from '../lib/permissions.js';
 import { exportKeys, importKeys } from './keys/files.js';
 import { folderView } from './keys/folder.js';
 import { keyView } from './keys/key.js';
@@ -11,19 +12,17 @@ import { keyTree } from './keys/tree.js';
 export function open({ root, params, signal, go }) {
   const side = h('div.browser');
   const detail = h('div.detail');
-  const path = h('nav.crumbs', { 'aria-label': 'Current folder' });
+  const path = h('nav.crumbs', { 'aria-label': 'Current directory' });
   const search = h('input', {
     type: 'search', placeholder: 'Search names and values', 'aria-label': 'Search names and values',
     onkeydown(event) { if (event.key === 'Enter') go({ find: search.value }); },
     onsearch() { go({ find: search.value }); },
   });
   const ways = h('span');
+  const transfers = h('span');
   root.append(
-    heading('Keys', button('New key', () => createKey(folderOf(params), (key) => go({ key, folder: null })), { icon: 'plus', kind: 'primary' }),
-      menu('', [
-        ['Import a file', () => importKeys(reload), { icon: 'upload' }],
-        ['Export the listed keys', () => exportKeys(params.get('prefix') ?? '').catch(tell), { icon: 'download' }],
-      ], { label: 'Import and export' })),
+    heading('Keys', maySome('write', 'key') && button('New key', () => createKey(folderOf(params), (key) => go({ key, folder: null })), { icon: 'plus', kind: 'primary' }),
+      transfers),
     h('div.columns', h('section.panel.browse', { 'aria-label': 'Keys' }, h('div.tools', search, ways), path, side), h('section.panel.shown', { 'aria-label': 'Details' }, detail)));
 
   let listed = { leave: new AbortController() };
@@ -47,10 +46,15 @@ export function open({ root, params, signal, go }) {
     if (listed.what !== list) {
       listed.leave.abort();
       listed = { what: list, leave: new AbortController() };
+      fill(transfers, mayAll('read', 'key', prefix) && menu('', [
+        maySome('write', 'key') && ['Import a file', () => importKeys(reload), { icon: 'upload' }],
+        ['Export the listed keys', () => exportKeys(prefix).catch(tell), { icon: 'download' }],
+      ], { label: 'Import and export' }));
       fill(path, crumbs(prefix, go));
       fill(ways, choice('Show as', [['', 'Tree', 'tree'], ['flat', 'List', 'list']], flat ? 'flat' : '', (how) => go({ list: how })));
       const options = { prefix, signal: listed.leave.signal, choose, reveal: params.get('key') ?? params.get('folder') };
-      fill(side, find ? searchList({ ...options, find, close: () => go({ find: null }) }) : keyTree({ ...options, flat, go }));
+      if (!mayAll('read', 'key', prefix)) fill(side, ownKeys(go));
+      else fill(side, find ? searchList({ ...options, find, close: () => go({ find: null }) }) : keyTree({ ...options, flat, go }));
     }
     const chosen = JSON.stringify([params.get('key'), params.get('folder')]);
     if (shown.what !== chosen) {
@@ -58,13 +62,22 @@ export function open({ root, params, signal, go }) {
       shown = { what: chosen, leave: new AbortController() };
       root.classList.toggle('chosen', chosen !== '[null,null]');
       const options = { signal: shown.leave.signal, go, reload, back: () => go({ key: null, folder: null }) };
-      if (params.has('key')) shown.update = keyView(detail, params.get('key'), params, options);
+      if (params.has('key') && !may('read', 'key', params.get('key'))) fill(detail, notPermitted(`read key ${params.get('key')}`));
+      else if (params.has('key')) shown.update = keyView(detail, params.get('key'), params, options);
       else if (params.has('folder')) fill(detail, folderView(params.get('folder'), options));
       else fill(detail, empty('No key selected', 'Select a key to see its value and history, or search the names and values.'));
     } else if (params.has('key')) shown.update?.(params);
   }
   update(params);
   return update;
+}
+
+/** The starting points of a user who may read only some keys. */
+function ownKeys(go) {
+  const input = h('input', { placeholder: 'orders/' });
+  return empty('Choose a prefix', 'You may read only some of the keys.',
+    grantedNames('read', 'key').map((name) => button(name, () => go(name.endsWith('*') ? { prefix: name.slice(0, -1) } : { key: name }))),
+    h('form.actions', { onsubmit(event) { event.preventDefault(); go({ prefix: input.value }); } }, field('Other prefix', input), h('button.button', 'Open')));
 }
 
 const folderOf = (params) => params.get('folder') ?? params.get('key')?.replace(/[^/]*$/, '') ?? params.get('prefix') ?? '';

@@ -4,6 +4,7 @@ import { fill, h, refill, repeat } from '../lib/dom.js';
 import { count, duration, seconds } from '../lib/format.js';
 import { listing } from '../lib/listing.js';
 import { ask, button, confirm, empty, failure, heading, loading, panel, table, toast } from '../lib/parts.js';
+import { maySome } from '../lib/permissions.js';
 
 const PAGE = 50;
 const KEYS_SHOWN = 3;
@@ -18,7 +19,7 @@ export function open({ root, params, signal, go }) {
     { name: 'Time to live', cell: ({ ttl }) => duration(seconds(ttl)) },
     { name: 'Expires in', cell: ({ remaining }) => duration(seconds(remaining)) },
     { name: 'Keys', kind: 'wide', cell: keysOf },
-    { name: '', cell: (lease) => button('Revoke…', () => revoke(lease).then(show), { 'aria-label': `Revoke the lease ${lease.id}` }) },
+    { name: '', cell: (lease) => maySome('write', 'key') && button('Revoke…', () => revoke(lease).then(show), { 'aria-label': `Revoke the lease ${lease.id}` }) },
   ];
 
   async function show() {

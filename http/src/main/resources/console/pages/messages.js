@@ -1,25 +1,27 @@
 // What people and programs tell each other: rooms, channels, groups, and hooks.
 import { fill, h } from '../lib/dom.js';
 import { choice, heading } from '../lib/parts.js';
+import { maySome } from '../lib/permissions.js';
 import { channelView } from './messages/channels.js';
 import { groupView } from './messages/groups.js';
 import { hookView } from './messages/hooks.js';
 import { roomView } from './messages/rooms.js';
 
-const VIEWS = { rooms: ['Rooms', roomView], channels: ['Channels', channelView], groups: ['Groups', groupView], hooks: ['Hooks', hookView] };
+const VIEWS = { rooms: ['Rooms', roomView, 'chat'], channels: ['Channels', channelView, 'channel'], groups: ['Groups', groupView, 'group'], hooks: ['Hooks', hookView, 'hook'] };
 
 export function open({ root, params, signal, go }) {
   const place = h('div.parts');
   const ways = h('span');
   root.append(heading('Messages', ways), place);
+  const offered = Object.keys(VIEWS).filter((name) => maySome('read', VIEWS[name][2]));
   let leave = new AbortController();
   signal.addEventListener('abort', () => leave.abort());
 
   function update(next) {
     leave.abort();
     leave = new AbortController();
-    const view = next.get('view') in VIEWS ? next.get('view') : 'rooms';
-    fill(ways, choice('View', Object.entries(VIEWS).map(([name, [title]]) => [name, title]), view, (name) => go({ view: name, name: null })));
+    const view = offered.includes(next.get('view')) ? next.get('view') : offered[0];
+    fill(ways, choice('View', offered.map((name) => [name, VIEWS[name][0]]), view, (name) => go({ view: name, name: null })));
     fill(place, VIEWS[view][1]({ name: next.get('name') ?? '', signal: leave.signal, go }));
   }
   update(params);

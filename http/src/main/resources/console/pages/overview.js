@@ -3,6 +3,7 @@ import { at, get, write } from '../lib/api.js';
 import { fill, h, repeat } from '../lib/dom.js';
 import { download } from '../lib/files.js';
 import { badge, button, confirm, failure, heading, menu, tell, toast } from '../lib/parts.js';
+import { mayAll } from '../lib/permissions.js';
 import { eventList } from './overview/events.js';
 import { loadCharts } from './overview/load.js';
 import { nodeTable } from './overview/nodes.js';
@@ -17,8 +18,8 @@ export function open({ root, params, signal, go }) {
   const nodes = nodeTable(signal, () => refresh());
   const events = eventList(params, signal, go);
   const head = heading('Overview',
-    button('Back up', () => download('/v1/backup', {}, `parley-${new Date().toISOString().slice(0, 16)}.backup`).catch(tell), { icon: 'download' }),
-    menu('', [['Replace the leader…', resign]], { label: 'More actions' }));
+    mayAll('manage', 'cluster') && button('Back up', () => download('/v1/backup', {}, `parley-${new Date().toISOString().slice(0, 16)}.backup`).catch(tell), { icon: 'download' }),
+    mayAll('write', 'cluster') && menu('', [['Replace the leader…', resign]], { label: 'More actions' }));
   head.querySelector('h1').after(health);
   const parts = h('div.parts', charts.node, nodes.node, events.node);
   root.append(head, trouble, parts);

@@ -4,6 +4,7 @@ import { fill, h, repeat } from '../lib/dom.js';
 import { editor } from '../lib/editor.js';
 import { ago, moment, number } from '../lib/format.js';
 import { ask, badge, button, confirm, empty, failure, field, heading, loading, menu, panel, table, tell, toast } from '../lib/parts.js';
+import { may, mayAll, maySome } from '../lib/permissions.js';
 
 const STATES = { running: 'good', finished: 'good', failed: 'bad', orphaned: 'bad', starting: 'warn', pending: 'warn', stopping: 'warn' };
 const LINES_MAX = 2000;
@@ -11,7 +12,7 @@ const LINES_MAX = 2000;
 export function open({ root, params, signal, go }) {
   const list = h('div', loading('processes'));
   const output = h('div');
-  root.append(heading('Processes', button('Start a process', () => start().then(refresh), { icon: 'plus', kind: 'primary' })),
+  root.append(heading('Processes', maySome('write', 'process') && button('Start a process', () => start().then(refresh), { icon: 'plus', kind: 'primary' })),
     h('div.parts', panel('Processes', list), output));
   let shown = '';
 
@@ -49,10 +50,10 @@ function rows(items, go, changed) {
     { name: 'State', cell: ({ state, last_failure: why }) => h('span', { title: why ? JSON.stringify(why) : null }, badge(state, STATES[state])) },
     { name: 'Node', cell: ({ node, instances }) => node ?? instances?.map((one) => one.node).join(', ') ?? '–' },
     { name: 'Restarts', kind: 'number', cell: ({ restarts }) => number(restarts ?? 0) },
-    { name: 'Since', cell: ({ started_at: since }) => (since ? h('time', { datetime: since, title: moment(since) }, ago(since)) : '–') },
+    { name: 'Started', cell: ({ started_at: since }) => (since ? h('time', { datetime: since, title: moment(since) }, ago(since)) : '–') },
     { name: 'Last run', cell: ({ runs }) => (runs?.length ? h('span', { title: moment(runs[0].at) }, ago(runs[0].at)) : '–') },
     { name: 'Output', cell: ({ name }) => button('Show', () => go({ output: name }), { 'aria-label': `Show the output of ${name}` }) },
-    { name: '', cell: (process) => commands(process, changed) },
+    { name: '', cell: (process) => may('write', 'process', process.name) && commands(process, changed) },
   ], items);
 }
 
@@ -64,12 +65,12 @@ function commands({ name }, changed) {
     ['Move to another node…', () => move(name, path).then(changed)],
     ['Stop…', () => stop(name, path).then(changed)],
     null,
-    ['Remove…', () => remove(name, path).then(changed), { icon: 'trash', kind: 'danger' }],
+    ['Delete…', () => remove(name, path).then(changed), { icon: 'trash', kind: 'danger' }],
   ], { label: `Actions for ${name}`, kind: 'quiet' });
 }
 
 async function move(name, path) {
-  const { members } = await get('/v1/members');
+  const { members } = mayAll('read', 'cluster') ? await get('/v1/members') : { members: [] };
   const node = h('select', h('option', { value: '' }, 'Let the cluster choose'), members.map(({ id }) => h('option', id)));
   const done = await ask({
     title: `Move ${name}`, action: 'Move', body: field('Destination', node, 'The process stops on its current node before it starts on the new one.'),
@@ -85,11 +86,11 @@ async function stop(name, path) {
 
 async function remove(name, path) {
   const done = await confirm({
-    title: `Remove ${name}?`, action: 'Remove',
+    title: `Delete ${name}?`, action: 'Delete',
     text: 'The process is stopped and its specification is deleted. Any further writes from it are refused.',
     act: () => write('DELETE', path),
   });
-  if (done) toast(`Removed ${name}`);
+  if (done) toast(`Deleted ${name}`);
 }
 
 async function start() {

@@ -3,6 +3,7 @@ import { at, fetchRaw, get, revisionOf } from '../lib/api.js';
 import { fill, h } from '../lib/dom.js';
 import { moment, number } from '../lib/format.js';
 import { badge, button, copyable, empty, failure, field, heading, loading, panel, table } from '../lib/parts.js';
+import { mayAll, maySome } from '../lib/permissions.js';
 import { continues, includes, says } from './proof/verify.js';
 
 const KEPT = 'parley.root';
@@ -16,12 +17,13 @@ export function open({ root, params, signal, go }) {
   const key = h('input', { value: params.get('key') ?? '', placeholder: 'db/host', required: true });
   const keyProof = h('div', { role: 'status' });
   const ledgers = h('div.content', loading('ledgers'));
+  const readsRoots = mayAll('read', 'cluster');
   root.append(heading('Proof'), h('div.parts',
-    panel('History', history),
-    panel('Verify a key', h('div.content',
+    readsRoots && panel('History', history),
+    readsRoots && maySome('read', 'key') && panel('Verify a key', h('div.content',
       h('p.soft', 'The browser computes the hashes itself and does not rely on the node.'),
-      h('form.line', { onsubmit(event) { event.preventDefault(); go({ key: key.value }, { replace: true }); check(key.value); } }, field('Key', key), h('button.button.primary', 'Check')), keyProof)),
-    panel('Ledgers', ledgers)));
+      h('form.line', { onsubmit(event) { event.preventDefault(); go({ key: key.value }, { replace: true }); check(key.value); } }, field('Key', key), h('button.button.primary', 'Verify')), keyProof)),
+    maySome('read', 'ledger') && panel('Ledgers', ledgers)));
 
   async function check(name) {
     fill(keyProof, loading('the proof'));
@@ -32,14 +34,14 @@ export function open({ root, params, signal, go }) {
     }
   }
   const show = () => proveHistory(signal).then((parts) => fill(history, parts)).catch((problem) => !signal.aborted && fill(history, failure(problem, show)));
-  show();
-  if (key.value) check(key.value);
+  if (readsRoots) show();
+  if (readsRoots && key.value) check(key.value);
   showLedgers(ledgers, params, { signal, go });
   return (next) => showLedgers(ledgers, next, { signal, go });
 }
 
 /** What was checked, and whether it holds. */
-const verdict = (holds, yes, no) => h('p.verdict', badge(holds ? 'proven' : 'not proven', holds ? 'good' : 'bad'), ' ', holds ? yes : no);
+const verdict = (holds, yes, no) => h('p.verdict', badge(holds ? 'verified' : 'not verified', holds ? 'good' : 'bad'), ' ', holds ? yes : no);
 
 /** Compares the root with the one that this browser saw last, so that nobody can rewrite history unseen. */
 async function proveHistory(signal) {
@@ -76,11 +78,12 @@ async function proveKey(name, signal) {
   return [
     h('pre.output', { tabindex: '0', 'aria-label': `Value of ${name}` }, new TextDecoder().decode(version.value.subarray(0, VALUE_SHOWN))),
     verdict(says(proof, name, version), `Revision ${version.modified} set ${name} to this value.`, `Revision ${version.modified} set ${name} to a different value than the node returned.`),
-    verdict(includes(proof) && proof.root === trusted.root, `${number(proof.path.length)} hashes lead from that revision to the root.`, 'The revision is not part of the tree with this root.'),
+    verdict(includes(proof) && proof.root === trusted.root, `That revision is part of the history: its proof of ${number(proof.path.length)} hashes matches the root hash.`, 'The proof of that revision does not match the root hash.'),
   ];
 }
 
 async function showLedgers(place, params, { signal, go }) {
+  if (!maySome('read', 'ledger')) return;
   const chosen = params.get('ledger');
   try {
     if (chosen) {
@@ -110,9 +113,9 @@ async function entries(context, signal) {
   if (items.length === 0) return empty('No entries', `Nothing has been appended to ${context} yet.`);
   return table(context, [
     { name: '#', kind: 'number', cell: (entry) => entry.sequence },
-    { name: 'When', cell: (entry) => moment(entry.at) },
+    { name: 'Time', cell: (entry) => moment(entry.at) },
     { name: 'Key', kind: 'mono', cell: (entry) => entry.key },
     { name: 'Value', kind: 'mono', cell: (entry) => (entry.value ?? 'binary').slice(0, 200) },
-    { name: 'Proof', cell(entry) { const cell = h('span'); return fill(cell, button('Check', () => prove(cell, entry.sequence))); } },
+    { name: 'Proof', cell(entry) { const cell = h('span'); return fill(cell, button('Verify', () => prove(cell, entry.sequence))); } },
   ], items.reverse());
 }

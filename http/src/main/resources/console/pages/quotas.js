@@ -4,6 +4,7 @@ import { h, repeat } from '../lib/dom.js';
 import { bytes, number } from '../lib/format.js';
 import { listing } from '../lib/listing.js';
 import { ask, badge, button, confirm, empty, field, heading, menu, meter, toast } from '../lib/parts.js';
+import { mayAll, maySome } from '../lib/permissions.js';
 import { writeVersion } from '../lib/versioned.js';
 
 const UNITS = [['bytes', 1], ['KiB', 2 ** 10], ['MiB', 2 ** 20], ['GiB', 2 ** 30]];
@@ -14,21 +15,21 @@ export function open({ root, signal }) {
     signal,
     load: async () => (await get('/v1/quotas', {}, signal)).quotas,
     textOf: ({ name }) => name,
-    nothing: empty('No quotas', 'A quota keeps one application from filling the store. This list shows the quotas on prefixes that you may read.'),
+    nothing: empty('No quotas', 'A quota keeps one service from filling the store. This list shows the quotas on prefixes that you may read.'),
     columns: [
       { name: 'Prefix', kind: 'mono', cell: ({ name, counting }) => [name, counting && [' ', badge('still counting', 'warn')]] },
       { name: 'Keys', cell: (quota) => usage(quota.keys_used, quota.keys, number) },
       { name: 'Size', cell: (quota) => usage(quota.bytes_used, quota.bytes, bytes) },
       {
         name: '',
-        cell: (quota) => menu('', [
+        cell: (quota) => mayAll('manage', 'key', quota.name.replace(/\*$/, '')) && menu('', [
           ['Edit…', () => edit(quota).then(reload), { icon: 'edit' }],
           ['Delete…', () => remove(quota).then(reload), { icon: 'trash', kind: 'danger' }],
         ], { label: `Actions for ${quota.name}`, kind: 'quiet' }),
       },
     ],
   });
-  root.append(heading('Quotas', button('New quota', () => edit({}).then(reload), { icon: 'plus', kind: 'primary' })), h('div.parts', node));
+  root.append(heading('Quotas', maySome('manage', 'key') && button('New quota', () => edit({}).then(reload), { icon: 'plus', kind: 'primary' })), h('div.parts', node));
   repeat(5000, signal, poll);
 }
 

@@ -3,6 +3,7 @@ import { at, get } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { firstFew, listing } from '../../lib/listing.js';
 import { ask, badge, button, confirm, field, menu, toast } from '../../lib/parts.js';
+import { may, maySome } from '../../lib/permissions.js';
 import { writeVersion } from '../../lib/versioned.js';
 
 /** The built-in role that has every permission. */
@@ -26,14 +27,14 @@ export function roleView(signal) {
       { name: 'Users', cell: ({ users }) => (users.length ? firstFew(users, (user) => badge(user)) : h('span.soft', 'None')) },
       {
         name: '',
-        cell: (role) => role.name !== ROOT_ROLE && menu('', [
+        cell: (role) => role.name !== ROOT_ROLE && may('manage', 'access', role.name) && menu('', [
           ['Edit…', () => edit(role).then(reload), { icon: 'edit' }],
           ['Delete…', () => remove(role).then(reload), { icon: 'trash', kind: 'danger' }],
         ], { label: `Actions for ${role.name}`, kind: 'quiet' }),
       },
     ],
   });
-  return { node, create: button('New role', () => edit({ permissions: [] }).then(reload), { icon: 'plus', kind: 'primary' }) };
+  return { node, create: maySome('manage', 'access') && button('New role', () => edit({ permissions: [] }).then(reload), { icon: 'plus', kind: 'primary' }) };
 }
 
 function permissionsOf({ name, permissions }) {
@@ -63,7 +64,7 @@ async function edit(role) {
     body: [!role.name && field('Name', name), field('Permissions', text,
       'Write one permission per line: a verb (read, write or manage), a kind, and a name, a prefix or *. No verb implies another. '
       + 'The kinds are key, config, secret, lock, process, ledger, channel, group, chat, hook, access and cluster, which takes no name. '
-      + 'To limit config or secret to one environment, add its profile: write config@staging *')],
+      + 'To limit config or secret to one environment, append its name: write config@staging *')],
     act: save,
   });
   if (done) toast(`Saved the role ${chosenName()}`);

@@ -5,6 +5,7 @@ import { save } from '../../lib/files.js';
 import { moment } from '../../lib/format.js';
 import { listing } from '../../lib/listing.js';
 import { ask, badge, button, confirm, copyable, empty, field, toast } from '../../lib/parts.js';
+import { may, maySome, userName } from '../../lib/permissions.js';
 
 const LIFETIMES = [['1h', '1 hour'], ['24h', '1 day'], ['720h', '30 days'], ['2160h', '90 days'], ['8760h', '1 year'], ['', 'As long as possible']];
 
@@ -21,20 +22,20 @@ export function tokenView(signal) {
       { name: 'Token ID', kind: 'mono', cell: ({ name }) => name },
       { name: 'User', cell: (token) => [h('strong', token.user), isInUseHere(token) && [' ', badge('this session', 'accent')]] },
       { name: 'Expires', cell: ({ expires_at: end }) => (end ? [h('time', { datetime: end }, moment(end)), new Date(end) < Date.now() && [' ', badge('expired', 'warn')]] : 'Never') },
-      { name: '', cell: (token) => button('Revoke…', () => revoke(token).then(reload), { 'aria-label': `Revoke the token ${token.name} of ${token.user}` }) },
+      { name: '', cell: (token) => (token.user === userName() || may('manage', 'access', token.user)) && button('Revoke…', () => revoke(token).then(reload), { 'aria-label': `Revoke the token ${token.name} of ${token.user}` }) },
     ],
   });
   return { node, create: button('New token', () => createToken('').then(reload), { icon: 'plus', kind: 'primary' }) };
 }
 
-export async function createToken(userName) {
-  const user = h('input', { value: userName, required: !session.token, autocomplete: 'off', spellcheck: 'false' });
-  const lifetime = h('select', LIFETIMES.map(([value, text]) => h('option', { value, selected: value === (userName || !session.token ? '720h' : '') }, text)));
+export async function createToken(owner) {
+  const user = h('input', { value: owner, required: !session.token, autocomplete: 'off', spellcheck: 'false' });
+  const lifetime = h('select', LIFETIMES.map(([value, text]) => h('option', { value, selected: value === (owner || !session.token ? '720h' : '') }, text)));
   const made = await ask({
     title: 'New token',
     action: 'Create',
-    body: [field('User', user, session.token && 'Leave this empty to create a token for yourself.'),
-      field('Lifetime', lifetime, 'A token for yourself cannot outlast the token that you signed in with. Other tokens can last forever.')],
+    body: [maySome('manage', 'access') && field('User', user, session.token && 'Leave this empty to create a token for yourself.'),
+      field('Lifetime', lifetime, 'A token for yourself expires no later than the token that you signed in with. Tokens for other users need not expire.')],
     act: () => write('POST', '/v1/access/tokens', { body: { user: user.value.trim() || undefined, ttl: lifetime.value || undefined } }),
   });
   if (made) await reveal(made);

@@ -3,6 +3,7 @@ import { at, get } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { firstFew, listing } from '../../lib/listing.js';
 import { ask, badge, button, confirm, empty, field, menu, tell, toast } from '../../lib/parts.js';
+import { may, maySome } from '../../lib/permissions.js';
 import { writeVersion } from '../../lib/versioned.js';
 import { ROOT_ROLE } from './roles.js';
 import { createToken } from './tokens.js';
@@ -13,14 +14,14 @@ export function userView(signal) {
     signal,
     load: async () => (await get('/v1/access/users', {}, signal)).users,
     textOf: ({ name, roles }) => [name, ...roles].join(' '),
-    nothing: empty('No users yet', 'Create a user for each person and application, and give each user the roles that it needs.'),
+    nothing: empty('No users yet', 'Create a user for each person and service, and give each user the roles that it needs.'),
     columns: [
       { name: 'User', cell: ({ name }) => h('strong', name) },
       { name: 'Roles', cell: ({ roles }) => (roles.length ? firstFew(roles, (role) => badge(role, 'accent')) : h('span.soft', 'None')) },
       { name: 'Signs in with', cell: (user) => (user.has_password ? 'A password or a token' : 'A token') },
       {
         name: '',
-        cell: (user) => menu('', [
+        cell: (user) => may('manage', 'access', user.name) && menu('', [
           ['Edit…', () => edit(user).then(reload, tell), { icon: 'edit' }],
           ['Create a token…', () => createToken(user.name), { icon: 'plus' }],
           ['Delete…', () => remove(user).then(reload), { icon: 'trash', kind: 'danger' }],
@@ -28,7 +29,7 @@ export function userView(signal) {
       },
     ],
   });
-  return { node, create: button('New user', () => edit({ roles: [] }).then(reload, tell), { icon: 'plus', kind: 'primary' }) };
+  return { node, create: maySome('manage', 'access') && button('New user', () => edit({ roles: [] }).then(reload, tell), { icon: 'plus', kind: 'primary' }) };
 }
 
 async function edit(user) {
@@ -42,7 +43,7 @@ async function edit(user) {
     title: user.name ? `Edit the user ${user.name}` : 'New user',
     action: user.name ? 'Save' : 'Create',
     body: [
-      !user.name && field('Name', name, 'Use letters, digits and the signs . - _ @ +'),
+      !user.name && field('Name', name, 'Use letters, digits and the characters . - _ @ +'),
       h('fieldset', h('legend', 'Roles'),
         h('div.ticks', boxes.map((box) => h('label.tick', box, box.value, box.value === ROOT_ROLE && h('span.soft', ' (all permissions)'))))),
       field('Password', password, user.has_password ? 'Leave this empty to keep the current password.' : 'Optional. A user without a password signs in with a token.')],

@@ -25,7 +25,7 @@ export function sentenceOf(entry) {
   // Users need no permission for their own tokens, so such an entry names no object.
   const subject = /^manage access (.+)/.exec(objects[0])?.[1] ?? (route.includes('/tokens') && status < 300 && user);
   if (done && subject) return `${status < 300 ? done : `Tried to ${attempted}`} ${what} ${subject}.`;
-  return objects.length ? `Made a request with ${permissions}.` : 'Made a request.';
+  return objects.length ? `Made a request that needs ${permissions}.` : 'Made a request.';
 }
 
 /** @returns [text, kind of badge] */

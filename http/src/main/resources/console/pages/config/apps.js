@@ -5,13 +5,13 @@ import { icon } from '../../lib/icons.js';
 import { longList } from '../../lib/list.js';
 import { ask, button, choice, copyable, empty, failure, field, loading } from '../../lib/parts.js';
 import { mergedView } from './merged.js';
-import { promotionView } from './promote.js';
+import { promote } from '../changes/promote.js';
 import { BASE, isName, isProfile, layerOf, SHARED } from './stored.js';
 import { textView } from './text.js';
-import { upload } from './upload.js';
+import { upload } from '../changes/upload.js';
 
 const ROW_HEIGHT = 28;
-const TABS = [['', 'Merged', mergedView], ['yaml', 'YAML', textView], ['promote', 'Promote', promotionView]];
+const TABS = [['', 'Merged', mergedView], ['yaml', 'YAML', textView]];
 
 /** Sorts by name, with the given name first. */
 const firstThenByName = (first) => (a, b) => (b === first) - (a === first) || a.localeCompare(b);
@@ -100,7 +100,7 @@ export function applications({ place, actions, params, signal, go }) {
 
   async function uploadFile() {
     const profiles = new Set([...(known?.values() ?? [])].flat().filter((profile) => profile !== BASE));
-    const prefixes = await upload({ prefix: chosenApp() && layerOf(chosenApp(), chosenProfile()), profiles: [...profiles] });
+    const { prefixes } = await upload({ prefix: chosenApp() && layerOf(chosenApp(), chosenProfile()), profiles: [...profiles] }) ?? {};
     if (!prefixes || signal.aborted) return;
     await load();
     const [app, profile] = prefixes.map((prefix) => prefix.split('/')).find(([name, second]) => known?.get(name)?.includes(second)) ?? [];
@@ -113,7 +113,7 @@ export function applications({ place, actions, params, signal, go }) {
     const tools = h('div.actions');
     fill(detail,
       h('header.title', button('', () => go({ app: null, profile: null, tab: null }), { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(prefix),
-        choice('Part', TABS.map(([name, text]) => [name, text]), tab, (next) => go({ tab: next })), tools), content);
+        choice('Part', TABS.map(([name, text]) => [name, text]), tab, (next) => go({ tab: next })), button('Promote…', () => promote({ app, from: profile, profiles: known.get(app) })), tools), content);
     const [, , view] = TABS.find(([name]) => name === tab) ?? TABS[0];
     return view({ place: content, actions: tools, app, profile, prefix, profiles: known.get(app) ?? [], params, signal: shown.leave.signal, go, published: load });
   }

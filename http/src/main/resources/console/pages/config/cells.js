@@ -1,11 +1,11 @@
 // How tables of the configuration show values.
 import { fill, h } from '../../lib/dom.js';
 import { coloured } from '../../lib/editor.js';
-import { number } from '../../lib/format.js';
+import { duration, number, seconds } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
-import { toJson } from '../../lib/json.js';
+import { parseJson, toJson } from '../../lib/json.js';
 import { button, table } from '../../lib/parts.js';
-import { isSealed, withoutSecrets } from './sealed.js';
+import { isSealed, looksSecret, sealsMore, withoutSecrets } from './sealed.js';
 
 const CHARACTERS_SHOWN = 300;
 const ROWS_SHOWN = 300;
@@ -36,4 +36,42 @@ export function longTable(label, columns, rows) {
 /** The first paths of a release, and how many follow. */
 export function pathsText(paths) {
   return paths.slice(0, PATHS_SHOWN).join(', ') + (paths.length > PATHS_SHOWN ? ` and ${number(paths.length - PATHS_SHOWN)} more` : '');
+}
+
+/** A stage of a roll-out in words, such as "50% of zone=a for 10 min". */
+export function stageText({ percent, labels, for: length }) {
+  return `${percent < 100 ? `${percent}% of ` : ''}${labels || 'all instances'} for ${duration(seconds(length))}`;
+}
+
+export const kindOf = ({ before, after }) => (after === undefined ? 'delete' : before === undefined ? 'add' : 'change');
+
+/** The name of a value within its layer, regardless of its spelling. */
+const spellingFree = (path) => path.split('/').slice(2).join('').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+
+/** Tests whether an old value may be the plain text of a secret that these changes seal, perhaps under another name. */
+function sealedBy(changes) {
+  const seals = ({ before = null, after = null }) => after === OMITTED || sealsMore(before === OMITTED ? '' : toJson(before), toJson(after));
+  const names = new Set(changes.filter(seals).map(({ path }) => spellingFree(path)));
+  return ({ path, before }) => names.size > 0 && before !== undefined && before !== OMITTED && (names.has(spellingFree(path)) || looksSecret(path, before));
+}
+
+/** The columns Before and After for these changes, with what to say in each if there is no value. */
+export function valueColumns(changes, noneBefore, noneAfter) {
+  const isHidden = sealedBy(changes);
+  return [
+    { name: 'Before', cell: (change) => (isHidden(change) ? h('span.soft', 'hidden') : valueCell(change.before, noneBefore)) },
+    { name: 'After', cell: ({ before, after }) => [valueCell(after, noneAfter), isSealed(before) && isSealed(after) && before !== after && h('span.soft', ' replaced')] },
+  ];
+}
+
+/** @param changes of stored entries: [{ path, before, after }] */
+export function changeTable(changes) {
+  return longTable('Changes', [{ name: 'Path', kind: 'mono', cell: ({ path }) => path }, ...valueColumns(changes, 'no entry', 'deleted')], changes);
+}
+
+/** The changes of a review or a roll-out, or null if its JSON text lacks their values. @param old the field that has the old value */
+export function changesIn(json, old) {
+  const changes = parseJson(json).get('changes');
+  if (!changes?.every((change) => change.has('value') || change.has('delete'))) return null;
+  return changes.map((change) => ({ path: change.get('path'), before: change.has(`${old}_omitted`) ? OMITTED : change.get(old), after: change.get('value') }));
 }

@@ -9,7 +9,7 @@ const SHOWN = 200;
 /** @param revision gives that of the present value. @returns { notice (those who refuse), node (all), refresh() } */
 export function clients(path, signal, revision) {
   const notice = h('div', { role: 'status' });
-  const node = h('div', loading('the reports of clients'));
+  const node = h('div', loading('the reports'));
   async function refresh() {
     const [refused, all] = await Promise.all([{ status: 'rejected' }, {}].map((which) => get('/v1/config-acks', { path, limit: SHOWN, ...which }, signal).catch(() => null)));
     if (!refused || !all) return; // without an answer the last one stays
@@ -17,17 +17,17 @@ export function clients(path, signal, revision) {
     if (text === node.dataset.shown) return;
     node.dataset.shown = text;
     const [first] = refused.items;
-    fill(notice, first && h('p.notice.warn', h('span', h('strong', first.client), ` refused revision ${first.revision}: ${first.reason ?? 'no reason given'}`,
-      refused.items.length > 1 && `. ${count(refused.items.length - 1, 'other client')} also refused a value`,
+    fill(notice, first && h('p.notice.warn', h('span', h('strong', first.client), ` rejected revision ${first.revision}: ${first.reason ?? 'no reason given'}`,
+      refused.items.length > 1 && `. ${count(refused.items.length - 1, 'other instance')} also rejected a value`,
       first.revision < revision() && '. The value has changed since.')));
-    refill(node, all.items.length ? table('Clients', [
-      { name: 'Client', kind: 'mono', cell: (one) => one.client },
-      { name: 'Status', cell: (one) => badge(one.status === 'applied' ? 'applied' : 'refused', one.status === 'applied' ? 'good' : 'bad') },
+    refill(node, all.items.length ? table('Reports', [
+      { name: 'Instance', kind: 'mono', cell: (one) => one.client },
+      { name: 'Status', cell: (one) => badge(one.status, one.status === 'applied' ? 'good' : 'bad') },
       { name: 'Revision', kind: 'number', cell: (one) => one.revision },
       { name: 'Reason', cell: (one) => one.reason },
-      { name: 'When', cell: (one) => h('time', { datetime: one.at, title: moment(one.at) }, ago(one.at)) },
+      { name: 'Reported', cell: (one) => h('time', { datetime: one.at, title: moment(one.at) }, ago(one.at)) },
     ], [...refused.items, ...all.items.filter((one) => one.status === 'applied')])
-      : empty('No client has reported', ['Clients report whether they could apply a value with ', h('code', 'POST /v1/config-acks')]));
+      : empty('No instance has reported', ['Instances report whether they could apply a value by sending ', h('code', 'POST /v1/config-acks')]));
   }
   repeat(2000, signal, refresh);
   return { notice, node, refresh };

@@ -1,24 +1,18 @@
 // One value: to read or to edit, with what its clients said, and its history.
-import { at, fetchRaw, follow, revisionOf } from '../../lib/api.js';
+import { follow } from '../../lib/api.js';
 import { calmly, fill, h } from '../../lib/dom.js';
-import { editor, indented } from '../../lib/editor.js';
+import { editor } from '../../lib/editor.js';
+import { parseJson } from '../../lib/json.js';
 import { button, choice, copyable, empty, failure, loading, tell, toast } from '../../lib/parts.js';
+import { may, mayAll } from '../../lib/permissions.js';
+import { basket, publish } from '../changes/publish.js';
+import { editValue } from '../changes/value.js';
 import { clients } from './clients.js';
+import { nameOf } from './files/paths.js';
 import { history } from './history.js';
-import { basket, publish } from './publish.js';
-import { placeholders, secretsHint, withoutSecrets } from './sealed.js';
+import { isSealed, placeholders, secretsHint, withoutSecrets } from './sealed.js';
+import { layerAt, readEntry } from './stored.js';
 import { rolloutNotices, watchRollouts } from './underway.js';
-
-/** @returns { text, revision }; of revision 0 when there is none. @param revision as of which */
-export async function readEntry(path, signal, revision) {
-  try {
-    const answer = await fetchRaw(at('/v1/config', path), { params: { revision }, signal });
-    return { text: indented(await answer.text()), revision: revisionOf(answer) };
-  } catch (problem) {
-    if (problem.type !== 'no-such-path') throw problem;
-    return { text: '', revision: 0 };
-  }
-}
 
 /** What was edited and not published, by path: { text, before }. */
 const drafts = new Map();
@@ -32,8 +26,9 @@ export function entryView(place, path, params, { signal, go, tools }) {
   const content = h('div.content', loading('the value'));
   let tab = params.get('tab') ?? '';
   let now = null;
+  const layer = layerAt(path);
   const said = clients(path, signal, () => now?.revision ?? 0);
-  const ways = choice('Part', [['', 'Value'], ['clients', 'Clients'], ['history', 'History']], tab, (next) => go({ tab: next }));
+  const ways = choice('View', [['', 'Value'], ['clients', 'Reports'], ['history', 'History']], tab, (next) => go({ tab: next }));
   fill(place, h('header.title', button('', () => go({ path: null, tab: null }), { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(path), actions), facts, rollout, said.notice, notice, ways, content);
 
   async function load() {
@@ -54,15 +49,19 @@ export function entryView(place, path, params, { signal, go, tools }) {
     [...ways.children].forEach((one, index) => one.setAttribute('aria-pressed', String(['', 'clients', 'history'][index] === (tab === 'edit' ? '' : tab))));
     fill(facts, now.revision ? h('span', `revision ${now.revision}`) : h('span', 'not published'));
     fill(notice);
-    fill(actions, now.revision > 0 && button('Delete…', () => send(null), { kind: 'danger' }), button('Edit', () => go({ tab: 'edit' }), { kind: 'primary' }));
-    if (tab === 'edit') edit();
+    const mayWrite = may('write', 'config', path);
+    const stored = parseJson(now.text || 'null');
+    const maySeal = layer && mayAll('write', 'config', layer.prefix);
+    fill(actions, mayWrite && [now.revision > 0 && button('Delete…', () => send(null), { kind: 'danger' }),
+      isSealed(stored) ? maySeal && button('Replace the secret…', enterSecret, { kind: 'primary' }) : button('Edit', () => go({ tab: 'edit' }), { kind: 'primary' })]);
+    if (tab === 'edit' && mayWrite && !isSealed(stored)) edit(maySeal && !(stored instanceof Map));
     else if (tab === 'clients') fill(content, said.node);
     else if (tab === 'history') fill(content, history(path, signal, load));
     else if (now.revision) fill(content, editor({ label: 'Value', value: withoutSecrets(now.text), json: true, readonly: true }).node);
     else fill(content, empty('Value not found', 'The value was deleted or never existed. Its history shows any earlier versions.'));
   }
 
-  function edit() {
+  function edit(offersSecret) {
     const draft = drafts.get(path) ?? now.text;
     const { hide, restore } = placeholders(draft);
     const text = editor({ label: 'Value', value: hide(draft), json: true, onchange: (value) => drafts.set(path, restore(value)) });
@@ -72,11 +71,12 @@ export function entryView(place, path, params, { signal, go, tools }) {
     };
     const attempt = (run) => () => { try { run(checked()); } catch (problem) { tell(problem); } };
     fill(actions, button('Cancel', () => { drafts.delete(path); go({ tab: null }); }),
+      offersSecret && button('Enter a secret…', enterSecret),
       button('Add to release', attempt((value) => {
         basket.set(path, { path, text: value, before: now });
         drafts.delete(path);
         tools();
-        toast('Added to the release, which publishes several values at once');
+        toast('Added to your next release. Nothing is published yet.');
         go({ tab: null });
       })),
       button('Publish…', attempt(send), { kind: 'primary' }));
@@ -86,7 +86,15 @@ export function entryView(place, path, params, { signal, go, tools }) {
 
   /** @param text null deletes it */
   async function send(text) {
-    if (!(await publish([{ path, text, before: now }]).catch(tell))) return;
+    if (await publish([{ path, text, before: now }]).catch(tell)) published();
+  }
+
+  async function enterSecret() {
+    const inLayer = path.slice(layer.prefix.length);
+    if (await editValue({ ...layer, name: nameOf(inLayer), path: inLayer, secret: true })) published();
+  }
+
+  function published() {
     drafts.delete(path);
     tools();
     now = null;

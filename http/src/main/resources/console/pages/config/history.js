@@ -1,12 +1,13 @@
 // What became of a value: who changed it, when and why, and who voted how.
-import { at, get, write } from '../../lib/api.js';
+import { at, get } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
-import { badge, button, confirm, empty, failure, loading, toast } from '../../lib/parts.js';
-import { readEntry } from './entry.js';
-import { authorization, sendProtected } from './protection.js';
-import { releaseForm } from './release.js';
-import { changesSecret, confirmingUnseal, diffWithoutSecrets } from './sealed.js';
+import { badge, button, empty, failure, loading, tell } from '../../lib/parts.js';
+import { may, mayAll } from '../../lib/permissions.js';
+import { publish } from '../changes/publish.js';
+import { authorization } from './protection.js';
+import { diffWithoutSecrets } from './sealed.js';
+import { readEntry } from './stored.js';
 
 const PAGE = 30;
 
@@ -43,31 +44,19 @@ export function history(path, signal, restored) {
       const [before, after, proposal] = await Promise.all([
         item.revision > 1 ? readEntry(path, signal, item.revision - 1).catch(() => ({ text: '' })) : { text: '' },
         readEntry(path, signal, item.revision),
-        item.proposal && get(at('/v1/config-proposals', item.proposal), {}, signal).catch(() => null)]);
+        item.proposal && mayAll('read', 'config') && get(at('/v1/config-proposals', item.proposal), {}, signal).catch(() => null)]);
       fill(difference,
-        h('div.about', h('span.soft', `Published on ${moment(item.at)}${item.node ? ` through node ${item.node}` : ''}`), item !== items[0] && button('Roll back to this…', () => rollBack(item))),
-        proposal && h('p', `Proposal ${proposal.id}: `, Object.entries(proposal.votes).map(([node, { vote, reason }]) => [badge(`${node} ${vote}`, vote === 'ack' ? 'good' : 'bad'), reason && ` ${reason}`, ' '])),
+        h('div.about', h('span.soft', `Published on ${moment(item.at)}${item.node ? ` through node ${item.node}` : ''}`), item !== items[0] && may('write', 'config', path) && button('Revert to this version…', () => revert(item, after.text))),
+        proposal && h('p', 'Validation by the nodes: ', Object.entries(proposal.votes).map(([node, { vote, reason }]) => [badge(`${node} ${vote === 'ack' ? 'accepted' : 'rejected'}`, vote === 'ack' ? 'good' : 'bad'), reason && ` ${reason}`, ' '])),
         diffWithoutSecrets(before.text, after.text, ['Before', `Revision ${item.revision}`]));
     } catch (problem) {
       if (!signal.aborted) fill(difference, failure(problem, () => show(item)));
     }
   }
 
-  async function rollBack({ revision, value = null }) {
-    const caution = changesSecret(JSON.stringify(items[0].value ?? null), JSON.stringify(value)) ? ' This brings back an earlier secret.' : '';
-    const comment = `Back to revision ${revision}`;
-    const post = (target, params, body) => write('POST', target, { params, body, headers: { 'Parley-Author': 'console' } });
-    const form = releaseForm();
-    const requestReview = (unseal) => post('/v1/config-reviews', unseal, { rollback: { path, revision }, ...form.fields(), comment: form.fields().comment || comment });
-    const done = await confirm({
-      title: `Roll back to revision ${revision}?`, text: `All clients get the value of that revision at once. The current value stays in the history.${caution}`, action: 'Roll back',
-      act: () => confirmingUnseal((unseal) => sendProtected(
-        (override) => post('/v1/config-rollbacks', { ...unseal, ...override }, { path, revision, comment }),
-        { fields: form.node, request: () => requestReview(unseal) })),
-    });
-    if (!done || done.awaitsReview) return;
-    toast(`Rolled back as revision ${done.revision}`);
-    restored();
+  async function revert({ revision }, text) {
+    const options = { title: `Revert ${path} to revision ${revision}`, delivery: { comment: `Revert to revision ${revision}` } };
+    if (await publish([{ path, text: text || null }], options).catch(tell)) restored();
   }
 
   load();

@@ -1,13 +1,11 @@
 // Changes that wait for the approval of another user, and the protections that require it.
-import { at, fetchRaw, get, write } from '../../lib/api.js';
+import { at, fetchRaw, get } from '../../lib/api.js';
 import { fill, h, refill, repeat } from '../../lib/dom.js';
 import { count, moment, number } from '../../lib/format.js';
-import { parseJson } from '../../lib/json.js';
-import { ask, badge, button, empty, failure, field, loading, panel, table, toast } from '../../lib/parts.js';
-import { OMITTED, longTable } from './cells.js';
-import { changeTable } from './plan.js';
+import { badge, button, empty, failure, loading, panel, table } from '../../lib/parts.js';
+import { deliveryText, reviewButtons } from '../changes/decisions.js';
+import { changesIn, changeTable, longTable } from './cells.js';
 import { scopeText } from './protection.js';
-import { stageText } from './release.js';
 
 const REVIEWS = '/v1/config-reviews';
 const KIND = { open: 'accent', submitted: 'accent', outdated: 'warn', applied: 'good', rejected: 'bad' };
@@ -54,34 +52,14 @@ export function reviews({ place, params, signal, go }) {
 
   function details(json) {
     const review = JSON.parse(json);
-    const isUndecided = review.state === 'open' || review.state === 'outdated';
     return h('section.panel.rollout', { 'aria-label': `Review ${review.id}` },
       h('div',
-        h('header', h('h2', `Review ${review.id}`), badge(review.state, KIND[review.state]), h('div.actions',
-          isUndecided && button('Reject…', () => reject(review), { kind: 'danger' }),
-          review.state === 'open' && button('Approve…', () => approve(review), { kind: 'primary', disabled: !review.may_approve }))),
+        h('header', h('h2', `Review ${review.id}`), badge(review.state, KIND[review.state]), h('div.actions', reviewButtons(review, load))),
         h('div.content',
           h('p.soft', 'Requested ', h('time', { datetime: review.at }, moment(review.at)), ' by ', h('strong', review.author), review.comment && `: ${review.comment}`),
           h('p', { class: `notice ${KIND[review.state]}` }, h('span', review.approved_by.length > 0 && `Approved by ${review.approved_by.join(', ')}. `, status(review))),
-          h('p', delivery(review)))),
+          h('p', deliveryText(review)))),
       changesOf(json));
-  }
-
-  async function approve(review) {
-    const effect = review.approvals_missing > 1 ? 'The change also needs the approval of another user.' : ['Yours is the last approval that the change needs. ', delivery(review)];
-    const done = await ask({ title: `Approve review ${review.id}?`, action: 'Approve', body: h('p', effect), act: () => write('POST', `${at(REVIEWS, review.id)}:approve`) });
-    if (done) toast(`Approved review ${review.id}`);
-    load();
-  }
-
-  async function reject({ id }) {
-    const comment = h('input', { maxlength: 1000 });
-    const done = await ask({
-      title: `Reject review ${id}?`, action: 'Reject', kind: 'danger', body: [h('p', 'A rejected review cannot be opened again.'), field('Comment', comment)],
-      act: () => write('POST', `${at(REVIEWS, id)}:reject`, { params: { comment: comment.value || null } }),
-    });
-    if (done) toast(`Rejected review ${id}`);
-    load();
   }
 
   repeat(2000, signal, load);
@@ -91,8 +69,8 @@ export function reviews({ place, params, signal, go }) {
 function status(review) {
   switch (review.state) {
     case 'open': return [
-      `The change still needs ${count(review.approvals_missing, 'approval')}${review.approver_roles.length ? ` from ${review.approver_roles.join(', ')}` : ''}.`,
-      !review.may_approve && ' You cannot add one: each approver counts once, must be allowed to make the change, and must not be its author.'];
+      `The change still needs ${count(review.approvals_missing, 'approval')}${review.approver_roles.length ? ` from a user with the role ${review.approver_roles.join(' or ')}` : ''}.`,
+      !review.may_approve && ' You cannot approve it: an approver needs permission to make the change, must not be its author, and can approve only once.'];
     case 'outdated': return review.reason;
     case 'rejected': return ['Rejected', review.rejected_by && ` by ${review.rejected_by}`, review.reason ? `: ${review.reason}` : '.'];
     case 'applied': return review.rollout
@@ -102,26 +80,19 @@ function status(review) {
   }
 }
 
-function delivery({ stages, stop_when: thresholds, healthy }) {
-  if (!stages) return 'The change goes to all clients at once.';
-  return ['The change is rolled out in the stages ', h('code', stages.map(stageText).join(' ')),
-    `, with the thresholds ${thresholds.rejected} for rejections and ${thresholds.silent} for silent clients`, healthy && [', and the health query ', h('code', healthy)], '.'];
-}
-
 function changesOf(json) {
-  const changes = parseJson(json).get('changes');
-  if (!changes) return h('p.content.soft', 'To see the values, you need the permission “read config” on all paths of the review.');
+  const changes = changesIn(json, 'current');
+  if (changes) return changeTable(changes);
   // A closed review keeps only its paths.
-  if (!changes.every((change) => change.has('value') || change.has('delete'))) return longTable('Changes', [{ name: 'Path', kind: 'mono', cell: (change) => change.get('path') }], changes);
-  return changeTable(changes.map((change) => ({
-    path: change.get('path'), before: change.has('current_omitted') ? OMITTED : change.get('current'), after: change.get('value'),
-  })));
+  const paths = JSON.parse(json).changes;
+  return paths ? longTable('Changes', [{ name: 'Path', kind: 'mono', cell: ({ path }) => path }], paths)
+    : h('p.content.soft', 'To see the values, you need the permission “read config” on all paths of the review.');
 }
 
 function reviewList(items, go) {
-  if (!items.length) return empty('No reviews yet', ['When you publish a change that ', h('code', 'parley config protect'), ' covers, the console offers to ask for a review.']);
+  if (!items.length) return empty('No reviews yet', 'A change to a protected environment waits here until another user approves it.');
   return panel('All reviews', table('Reviews', [
-    { name: 'Id', kind: 'narrow', cell: ({ id }) => button(id, () => go({ review: id }), { kind: 'link', 'aria-label': `Show review ${id}` }) },
+    { name: 'ID', kind: 'narrow', cell: ({ id }) => button(id, () => go({ review: id }), { kind: 'link', 'aria-label': `Show review ${id}` }) },
     { name: 'Paths', kind: 'mono', cell: (review) => [review.paths[0], review.count > 1 && ` and ${number(review.count - 1)} more`] },
     { name: 'State', cell: ({ state }) => badge(state, KIND[state]) },
     { name: 'Requested', cell: (review) => h('time', { datetime: review.at }, moment(review.at)) },
@@ -133,7 +104,7 @@ function reviewList(items, go) {
 
 function protectionList(items) {
   return items.length > 0 && panel('Protections', table('Protections', [
-    { name: 'Covers', cell: scopeText },
+    { name: 'Scope', cell: scopeText },
     { name: 'Approvals', cell: ({ approvals }) => approvals },
     { name: 'Approvers', cell: ({ approvers }) => approvers.join(', ') || 'any writer' },
     { name: 'Exempt users', cell: ({ except }) => except.join(', ') || 'none' },

@@ -1,29 +1,23 @@
 // Changes that reach the clients in stages: how far they are, what the clients say, and how to start and steer them.
-import { at, fetchRaw, get, write } from '../../lib/api.js';
+import { at, fetchRaw, get } from '../../lib/api.js';
 import { fill, h, refill, repeat } from '../../lib/dom.js';
 import { editor } from '../../lib/editor.js';
 import { clock, count, duration, moment, number, seconds } from '../../lib/format.js';
-import { parseJson } from '../../lib/json.js';
-import { ask, badge, button, empty, failure, field, loading, panel, table, toast } from '../../lib/parts.js';
-import { OMITTED, pathsText } from './cells.js';
-import { changeTable } from './plan.js';
-import { authorization, sendProtected } from './protection.js';
-import { releaseForm, stageText } from './release.js';
+import { askThen, badge, button, empty, failure, field, loading, panel, table } from '../../lib/parts.js';
+import { maySome } from '../../lib/permissions.js';
+import { rolloutButtons } from '../changes/decisions.js';
+import { publish } from '../changes/publish.js';
+import { changesIn, changeTable, pathsText, stageText } from './cells.js';
+import { authorization } from './protection.js';
 
 const KIND = { running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad' };
 const STATUS_KIND = { applied: 'good', rejected: 'bad', vanished: 'warn', passing: 'good', failing: 'bad', inconclusive: 'warn' };
-const EFFECT = {
-  pause: 'The clients keep the value that they have, and no further stage begins.',
-  continue: 'The current stage continues for its remaining time, without the instances that have vanished or left. A health query must still pass.',
-  finish: 'All clients get the new value at once.',
-  abort: 'All clients get the previous value back at once.',
-};
 
 export function rollouts({ place, actions, params, signal, go }) {
   const chosen = h('div.parts');
   const list = h('div', loading('roll-outs'));
   fill(place, h('div.parts', chosen, list));
-  fill(actions, button('New roll-out', start, { icon: 'plus', kind: 'primary' }));
+  fill(actions, maySome('write', 'config') && button('New roll-out', start, { icon: 'plus', kind: 'primary' }));
   let drawn = '';
   let shown = {};
 
@@ -37,15 +31,15 @@ export function rollouts({ place, actions, params, signal, go }) {
       drawn = text;
       showDetails(details);
       refill(list, items.length ? panel('All roll-outs', table('Roll-outs', [
-        { name: 'Id', kind: 'narrow', cell: (one) => button(one.id, () => go({ rollout: one.id }), { kind: 'link', 'aria-label': `Show roll-out ${one.id}` }) },
+        { name: 'ID', kind: 'narrow', cell: (one) => button(one.id, () => go({ rollout: one.id }), { kind: 'link', 'aria-label': `Show roll-out ${one.id}` }) },
         { name: 'Paths', kind: 'mono', cell: (one) => pathsText(one.paths) },
         { name: 'State', cell: (one) => badge(one.state, KIND[one.state]) },
         { name: 'Stage', kind: 'nowrap', cell: (one) => `${one.stage} of ${one.stages.length}` },
         { name: 'Started', cell: (one) => h('time', { datetime: one.started_at }, moment(one.started_at)) },
         { name: 'Author', cell: (one) => one.author },
         { name: 'Rejected', kind: 'number', cell: (one) => number(one.clients.rejected) },
-        { name: 'Why', cell: (one) => one.reason ?? one.comment },
-      ], items)) : empty('No roll-outs yet', ['A roll-out gives a change to some clients first, in stages such as ', h('code', 'zone=a:5m 50%:10m'), '. If they reject it, all clients get the previous value back.']));
+        { name: 'Reason or comment', cell: (one) => one.reason ?? one.comment },
+      ], items)) : empty('No roll-outs yet', 'A roll-out gives a change to a few instances first. If they reject it, they return to the previous value. To start one, choose “In stages” when you publish a change.'));
     } catch (problem) {
       drawn = '';
       if (!signal.aborted) fill(list, failure(problem, load));
@@ -62,8 +56,8 @@ export function rollouts({ place, actions, params, signal, go }) {
     chosen.hidden = !rollout;
     if (!rollout) return;
     refill(shown.progress, progress(rollout));
-    refill(shown.clients, rollout.reports.length > 0 && table('Clients', [
-      { name: 'Client', kind: 'mono', cell: (report) => report.client },
+    refill(shown.clients, rollout.reports.length > 0 && table('Instances', [
+      { name: 'Instance', kind: 'mono', cell: (report) => report.client },
       { name: 'Status', cell: (report) => badge(report.status, STATUS_KIND[report.status]) },
       { name: 'Reason', cell: (report) => report.reason },
       { name: 'Reading since revision', kind: 'number', cell: (report) => report.since },
@@ -71,10 +65,9 @@ export function rollouts({ place, actions, params, signal, go }) {
   }
 
   function progress(one) {
-    const verbs = { running: ['pause', 'finish', 'abort'], paused: ['continue', 'finish', 'abort'] }[one.state] ?? [];
     return [
       h('header', h('h2', `Roll-out ${one.id}`), badge(one.state, KIND[one.state]),
-        h('div.actions', verbs.map((verb) => button(`${verb[0].toUpperCase()}${verb.slice(1)}…`, () => steer(one, verb), { kind: verb === 'abort' ? 'danger' : '' })))),
+        h('div.actions', rolloutButtons(one, load))),
       h('div.content',
         h('p.soft', 'Started ', h('time', { datetime: one.started_at }, moment(one.started_at)), one.author && [' by ', h('strong', one.author)], one.comment && `: ${one.comment}`),
         authorization(one),
@@ -87,27 +80,15 @@ export function rollouts({ place, actions, params, signal, go }) {
   async function start() {
     const path = h('input.mono', { required: true, spellcheck: 'false', placeholder: 'orders/prod/db/pool' });
     const value = editor({ label: 'New value', json: true });
-    const form = releaseForm({ staged: true });
-    const done = await ask({
-      title: 'New roll-out', action: 'Start', wide: true,
-      body: [field('Path', path, 'To roll out several values, edit their layer or upload a file, and enter stages in the plan.'), h('div.field', h('span', 'New value, as JSON'), value.node), form.node],
-      act() {
+    const done = await askThen({
+      title: 'New roll-out', action: 'Preview', wide: true,
+      body: [field('Path', path, 'To roll out several values, edit them as YAML or upload a file, and choose “In stages”.'), h('div.field', h('span', 'New value, as JSON'), value.node)],
+      next() {
         if (!value.value.trim() || value.fault) throw new Error('The value is not valid JSON. Nothing was changed.');
-        return form.send([{ path: path.value.trim(), text: value.value }]);
+        return publish([{ path: path.value.trim(), text: value.value }], { delivery: { staged: true } });
       },
     });
-    if (done && !done.awaitsReview) go({ rollout: done.id });
-  }
-
-  async function steer({ id, paths }, verb) {
-    const comment = h('input', { maxlength: 1000 });
-    const name = verb[0].toUpperCase() + verb.slice(1);
-    const done = await ask({
-      title: `${name} the roll-out of ${pathsText(paths)}?`, action: name, kind: verb === 'abort' ? 'danger' : 'primary', body: [h('p', EFFECT[verb]), field('Comment', comment)],
-      act: () => sendProtected((override) => write('POST', `${at('/v1/config-rollouts', id)}:${verb}`, { params: { comment: comment.value || null, ...override }, headers: { 'Parley-Author': 'console' } })),
-    });
-    if (done) toast(`The roll-out is ${done.state}`);
-    load();
+    if (done?.rollout) go({ rollout: done.rollout });
   }
 
   repeat(2000, signal, load);
@@ -116,25 +97,22 @@ export function rollouts({ place, actions, params, signal, go }) {
 
 function clientsText(clients) {
   const statuses = ['applied', 'rejected', 'silent', ...['left', 'vanished'].filter((status) => clients[status] > 0)];
-  return `Read by ${count(clients.read, 'client')}: ${statuses.map((status) => `${number(clients[status])} ${status}`).join(', ')}.`;
+  return `Read by ${count(clients.read, 'instance')}: ${statuses.map((status) => `${number(clients[status])} ${status}`).join(', ')}.`;
 }
 
 function changesOf(json) {
-  const changes = parseJson(json).get('changes');
-  if (!changes) return h('p.content.soft', 'The values of this roll-out are no longer in the history.');
-  return changeTable(changes.map((change) => ({
-    path: change.get('path'), before: change.has('previous_omitted') ? OMITTED : change.get('previous'), after: change.get('value'),
-  })));
+  const changes = changesIn(json, 'previous');
+  return changes ? changeTable(changes) : h('p.content.soft', 'The values of this roll-out are no longer in the history.');
 }
 
 /** The stages as steps, followed by the step that every roll-out ends with. */
-function stageList({ stages, stage: current, state, stage_left: left }) {
+export function stageList({ stages, stage: current, state, stage_left: left }) {
   const steps = stages.map((stage, index) => {
     if (index + 1 > current) return ['', stageText(stage), state === 'finished' ? 'skipped' : left ? 'waiting' : 'not reached'];
-    if (index + 1 < current || state === 'finished') return ['good', stageText(stage), `began at ${clock(stage.at)}`];
+    if (index + 1 < current || state === 'finished') return ['good', stageText(stage), `started at ${clock(stage.at)}`];
     if (state === 'running' && seconds(left) === 0) return [KIND[state], stageText(stage), 'waiting for confirmation'];
     return [KIND[state], stageText(stage), left ? `${state}, ${duration(seconds(left))} left` : state];
   });
-  steps.push(state === 'finished' ? ['good', 'all clients', 'finished'] : ['', 'all clients', left ? 'waiting' : 'not reached']);
-  return h('ol.stages', { 'aria-label': 'Stages' }, steps.map(([kind, name, note]) => h('li', { class: kind }, h('code', name), h('small', note))));
+  steps.push(state === 'finished' ? ['good', 'all instances', 'finished'] : ['', 'all instances', left ? 'waiting' : 'not reached']);
+  return h('ol.stages', { 'aria-label': 'Stages' }, steps.map(([kind, name, note]) => h('li', { class: kind }, h('strong', name), h('small', note))));
 }

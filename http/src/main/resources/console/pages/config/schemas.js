@@ -3,12 +3,13 @@ import { at, fetchRaw, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { editor, indented } from '../../lib/editor.js';
 import { ask, button, confirm, empty, failure, field, loading, panel, table, tell, toast } from '../../lib/parts.js';
+import { mayAll, maySome } from '../../lib/permissions.js';
 import { sendProtected } from './protection.js';
 
 export function schemas({ place, actions, signal }) {
   const list = h('div', loading('schemas'));
   fill(place, panel('Schemas', list));
-  fill(actions, button('New schema', () => edit('', '{\n  "type": "object"\n}'), { icon: 'plus', kind: 'primary' }));
+  fill(actions, maySome('manage', 'config') && button('New schema', () => edit('', '{\n  "type": "object"\n}'), { icon: 'plus', kind: 'primary' }));
 
   async function load() {
     try {
@@ -16,14 +17,17 @@ export function schemas({ place, actions, signal }) {
       fill(list, items.length ? table('Schemas', [
         { name: 'Prefix', kind: 'mono', cell: ({ prefix }) => prefix },
         { name: 'Revision', kind: 'number', cell: (one) => one.mod_revision },
-        { name: '', cell: ({ prefix }) => h('span.actions', button('Edit', () => open(prefix), { 'aria-label': `Edit ${prefix}` }), button('Delete…', () => remove(prefix), { kind: 'danger', 'aria-label': `Delete ${prefix}` })) },
-      ], items) : empty('No schemas yet', 'A JSON Schema rejects invalid values before any client sees them.'));
+        { name: '', cell: ({ prefix }) => h('span.actions', mayAll('manage', 'config', prefix) ? [button('Edit', () => open(prefix), { 'aria-label': `Edit ${prefix}` }), button('Delete…', () => remove(prefix), { kind: 'danger', 'aria-label': `Delete ${prefix}` })]
+          : button('View', () => open(prefix), { 'aria-label': `View ${prefix}` })) },
+      ], items) : empty('No schemas yet', 'A JSON Schema rejects invalid values before any instance sees them.'));
     } catch (problem) {
       if (!signal.aborted) fill(list, failure(problem, load));
     }
   }
 
-  const open = (prefix) => fetchRaw(at('/v1/config-schemas', prefix), { signal }).then((answer) => answer.text()).then((text) => edit(prefix, indented(text))).catch(tell);
+  const open = (prefix) => fetchRaw(at('/v1/config-schemas', prefix), { signal }).then((answer) => answer.text())
+    .then((text) => (mayAll('manage', 'config', prefix) ? edit : view)(prefix, indented(text))).catch(tell);
+  const view = (prefix, value) => ask({ title: `Schema of ${prefix}`, action: 'Done', cancellable: false, wide: true, body: editor({ label: 'Schema', value, json: true, readonly: true }).node });
 
   async function edit(prefix, text) {
     const name = h('input', { value: prefix, required: true, readonly: prefix !== '', spellcheck: 'false' });

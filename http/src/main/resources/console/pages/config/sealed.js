@@ -1,7 +1,8 @@
 // Secrets. The console never opens one, and shows a placeholder instead of its sealed text.
+import { write } from '../../lib/api.js';
 import { diff } from '../../lib/diff.js';
 import { h } from '../../lib/dom.js';
-import { toJson } from '../../lib/json.js';
+import { parseJson, toJson } from '../../lib/json.js';
 import { confirm } from '../../lib/parts.js';
 
 /** A string in a JSON text. Matching whole strings keeps the pattern from starting inside another one. */
@@ -19,6 +20,22 @@ function isSealedToken(token) {
 }
 
 export const holdsSecret = (value) => (toJson(value).match(STRING) ?? []).some(isSealedToken);
+
+/** Whether the node has withheld an earlier plain value, because that value has been sealed since. */
+export const isWithheld = (value) => toJson(value).includes('"parley-sealed:withheld"');
+
+const requestSeal = async (body) => (await write('POST', '/v1/config-seals', { body })).sealed;
+
+/** Has the node encrypt a text for a layer. Nothing is stored. */
+export const seal = (layer, value) => requestSeal({ layer, value });
+
+/** A copy of a value whose secrets are sealed for another layer. Their plain text never reaches the browser. */
+export async function reseal(value, from, layer) {
+  const json = toJson(value);
+  const copies = new Map();
+  for (const token of secretsIn(json)) copies.set(token, JSON.stringify(await requestSeal({ layer, from, sealed: JSON.parse(token) })));
+  return parseJson(json.replace(STRING, (token) => copies.get(token) ?? token));
+}
 
 /** Whether a placeholder is left in the value as ordinary text, as happens when the YAML of another layer is pasted. */
 export const holdsPlaceholder = (value) => /"\(sealed(?: \d+)?\)"/.test(toJson(value));
@@ -54,7 +71,7 @@ export async function confirmingUnseal(send) {
   } catch (problem) {
     if (problem.type !== 'would-unseal') throw problem;
     const { path } = problem.more;
-    const advice = `To keep it secret, run parley config set ${path} --secret.`;
+    const advice = 'To keep the value secret, edit it on the page of its service and choose the type Secret.';
     const insists = await confirm({
       title: 'Replace a secret with plain text?', action: 'Store as plain text',
       text: `Everybody who can read ${path} will see the new value, and backups will keep it. ${advice}`,
@@ -88,7 +105,7 @@ export function placeholders(...texts) {
 
 /** Explains the placeholders above an editor. */
 export function secretsHint() {
-  return h('p.hint.soft', 'Leave ', h('code', '(sealed)'), ' in place to keep a secret. To set a new one, use ', h('code', 'parley config set <path> --secret'), '.');
+  return h('p.hint.soft', 'Leave ', h('code', '(sealed)'), ' in place to keep a secret. To replace a secret, edit it on the page of its service.');
 }
 
 /** As `diff`, for two JSON texts. A secret that was replaced shows as a change. */

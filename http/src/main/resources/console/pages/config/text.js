@@ -3,11 +3,13 @@ import { fill, h } from '../../lib/dom.js';
 import { editor } from '../../lib/editor.js';
 import { parseJson, sameJson, toJson } from '../../lib/json.js';
 import { button, failure, loading, tell, toast } from '../../lib/parts.js';
+import { maySome } from '../../lib/permissions.js';
+import { confirmChange } from '../changes/confirm.js';
+import { changesBetween, changesToReplace } from '../changes/edits.js';
 import { pathsText } from './cells.js';
 import { colourYaml } from './files/colours.js';
 import { FileFault } from './files/faults.js';
 import { nest } from './files/paths.js';
-import { changesBetween, changesToReplace, review } from './plan.js';
 import { holdsSecret, placeholders, secretsHint } from './sealed.js';
 import { readPrefixes } from './stored.js';
 import { rolloutNotices, watchRollouts } from './underway.js';
@@ -17,6 +19,7 @@ const drafts = new Map();
 addEventListener('beforeunload', (event) => { if (drafts.size) event.preventDefault(); });
 
 export function textView({ place, actions, prefix, signal, published }) {
+  const readonly = !maySome('write', 'config', prefix);
   const notices = h('div', { role: 'status' });
 
   async function load() {
@@ -37,7 +40,7 @@ export function textView({ place, actions, prefix, signal, published }) {
 
     function read(source, warn) {
       const [first, second] = readYaml(source, warn);
-      if (second) throw new FileFault(second.line, 'A prefix is a single YAML document');
+      if (second) throw new FileFault(second.line, 'The editor accepts only one YAML document');
       return first?.value ?? new Map();
     }
 
@@ -51,7 +54,7 @@ export function textView({ place, actions, prefix, signal, published }) {
     }
 
     const text = editor({
-      label: `YAML of ${prefix}`, value: drafts.get(prefix)?.text ?? original, syntax: { colour: colourYaml, fault, opensBlock: /:\s*[|>]?[-+]?\s*$/ },
+      label: `YAML of ${prefix}`, readonly, value: drafts.get(prefix)?.text ?? original, syntax: { colour: colourYaml, fault, opensBlock: /:\s*[|>]?[-+]?\s*$/ },
       onchange(value) {
         if (value === original) drafts.delete(prefix);
         else drafts.set(prefix, { text: value, entries });
@@ -71,16 +74,16 @@ export function textView({ place, actions, prefix, signal, published }) {
         return;
       }
       const overwritten = changes.filter(({ path, before }) => !sameJson(before, entries.get(path))).map(({ path }) => path);
-      if (overwritten.length) warnings.unshift(`Somebody changed ${pathsText(overwritten)} while you were editing. The old value below is theirs.`);
-      if (!(await review({ title: `Publish ${prefix}`, changes, prefixes: [prefix], revision: now.revision, warnings }))) return;
+      if (overwritten.length) warnings.unshift(`Somebody changed ${pathsText(overwritten)} while you were editing. “Before” shows their version.`);
+      if (!(await confirmChange({ title: `Publish ${prefix}`, changes, prefixes: [prefix], revision: now.revision, warnings }))) return;
       discard();
       published();
     }
 
-    fill(actions, button('Discard', discard), button('Review…', () => save().catch(tell), { kind: 'primary' }));
+    fill(actions, !readonly && [button('Discard', discard), button('Preview…', () => save().catch(tell), { kind: 'primary' })]);
     fill(place, notices,
-      h('p.hint.soft', 'The values stored below ', h('code', prefix || '/'), '. Removing a key deletes its value. Comments are not stored.'),
-      holdsSecret(tree) && secretsHint(), text.node);
+      h('p.hint.soft', 'These are the values stored under ', h('code', prefix || '/'), readonly ? '. You may read them, but not change them.' : '. Removing a key deletes its value. Comments are not stored.'),
+      !readonly && holdsSecret(tree) && secretsHint(), text.node);
   }
 
   function discard() {

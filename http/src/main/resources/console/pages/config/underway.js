@@ -29,5 +29,5 @@ export function rolloutNotices(active, shows) {
 function rolloutNotice(rollout, subject) {
   return h('p.notice.warn', h('span',
     h('a', { href: addressOf(rollout) }, `Roll-out ${rollout.id}`),
-    ` of ${subject} is under way${rollout.state === 'paused' ? ' and paused' : ''}, at stage ${rollout.stage} of ${rollout.stages.length}. This page shows the stable value until it finishes.`));
+    ` of ${subject} is under way${rollout.state === 'paused' ? ' and paused' : ''}, at stage ${rollout.stage} of ${rollout.stages.length}. This page shows the previous values until the roll-out finishes.`));
 }

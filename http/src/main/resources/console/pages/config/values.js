@@ -4,9 +4,10 @@ import { calmly, fill, h, repeat } from '../../lib/dom.js';
 import { icon } from '../../lib/icons.js';
 import { parseJson, toJson } from '../../lib/json.js';
 import { longList } from '../../lib/list.js';
-import { ask, badge, button, copyable, empty, failure, field, loading, tell } from '../../lib/parts.js';
+import { ask, badge, button, copyable, empty, failure, field, loading, notPermitted, tell } from '../../lib/parts.js';
+import { may, mayAll, maySome } from '../../lib/permissions.js';
+import { basket, publish } from '../changes/publish.js';
 import { entryView } from './entry.js';
-import { basket, publish } from './publish.js';
 import { withoutSecrets } from './sealed.js';
 import { asFolder } from './stored.js';
 import { textView } from './text.js';
@@ -46,7 +47,7 @@ export function values({ place, actions, params, signal, go }) {
   /** A configuration that is too large for one response can be opened in parts. */
   function prefixForm() {
     const prefix = h('input', { placeholder: 'shop/' });
-    return h('form.actions', { onsubmit(event) { event.preventDefault(); go({ prefix: prefix.value }); load(); } }, field('Open paths that begin with', prefix), h('button.button', 'Open'));
+    return h('form.actions', { onsubmit(event) { event.preventDefault(); go({ prefix: prefix.value }); load(); } }, field('Open a prefix', prefix), h('button.button', 'Open'));
   }
 
   function filter() {
@@ -58,12 +59,12 @@ export function values({ place, actions, params, signal, go }) {
       const chosen = rows.findIndex(([path]) => path === params.get('path'));
       if (chosen !== list.chosen) list.select(chosen);
     } else if (all.length) fill(side, empty('Nothing found', `No path or value contains “${params.get('find')}”.`));
-    else fill(side, empty('No configuration yet', 'Create the first value here. Programs read it, watch it, and report whether they could apply it.'));
+    else fill(side, empty('No configuration yet', 'Values that you may read appear here as soon as they are published.'));
   }
 
   async function create() {
     const name = h('input', { required: true, spellcheck: 'false', placeholder: 'shop/limits' });
-    const path = await ask({ title: 'New value', action: 'Continue', body: field('Path', name, 'Use slashes to group values into folders. Nothing is published yet.'), act: () => name.value });
+    const path = await ask({ title: 'New value', action: 'Continue', body: field('Path', name, 'Use slashes to group values into directories. Nothing is published yet.'), act: () => name.value });
     if (path) go({ path, tab: 'edit', yaml: null });
   }
 
@@ -82,10 +83,10 @@ export function values({ place, actions, params, signal, go }) {
 
   function tools() {
     const count = basket.size;
-    fill(actions, count > 0 && button(`Release of ${count}…`, async () => {
+    fill(actions, count > 0 && button(`Publish the release (${count})…`, async () => {
       if (await publish([...basket.values()]).catch(tell)) { shown.path = null; load(); update(params); }
       tools();
-    }), button('Edit as YAML…', editPrefix, { icon: 'edit' }), button('New value', create, { icon: 'plus', kind: 'primary' }));
+    }), maySome('write', 'config') && [button('Edit as YAML…', editPrefix, { icon: 'edit' }), button('New value', create, { icon: 'plus', kind: 'primary' })]);
   }
 
   function update(next) {
@@ -96,8 +97,10 @@ export function values({ place, actions, params, signal, go }) {
       shown.leave.abort();
       shown = { path, yaml, leave: new AbortController() };
       columns.classList.toggle('chosen', path !== null || yaml !== null);
-      if (yaml !== null) prefixView(asFolder(yaml));
-      else if (path === null) fill(detail, empty('No value selected', 'Select a value to see its history, and which clients applied or refused it.'));
+      if (yaml !== null && !mayAll('read', 'config', asFolder(yaml))) fill(detail, notPermitted(`read config ${asFolder(yaml)}*`));
+      else if (yaml !== null) prefixView(asFolder(yaml));
+      else if (path === null) fill(detail, empty('No value selected', 'Select a value to see its history, and which instances applied or rejected it.'));
+      else if (!may('read', 'config', path)) fill(detail, notPermitted(`read config ${path}`));
       else shown.update = entryView(detail, path, params, { signal: shown.leave.signal, go, tools });
     } else shown.update?.(params);
     if (all.length) filter();
@@ -107,7 +110,9 @@ export function values({ place, actions, params, signal, go }) {
   update(params);
   watchRollouts(signal, (active) => { rollouts = active; list.refresh(); });
   // A watch needs permission for its whole range, so the list of a user with fewer permissions is polled.
-  follow('/v1/config-watch', { prefix: params.get('prefix') ?? '' }, { signal, told: calmly(200, load) })
-    .catch(() => repeat(POLL_MILLIS, signal, () => partial.hasChildNodes() && load()));
+  const watched = params.get('prefix') ?? '';
+  const poll = () => repeat(POLL_MILLIS, signal, () => partial.hasChildNodes() && load());
+  if (mayAll('read', 'config', watched)) follow('/v1/config-watch', { prefix: watched }, { signal, told: calmly(200, load) }).catch(poll);
+  else poll();
   return update;
 }

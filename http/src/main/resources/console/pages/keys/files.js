@@ -23,7 +23,7 @@ export async function bulk(lines, told = () => {}) {
     const refused = answers.find((one) => one.type ?? one.problem);
     if (total.applied !== total.lines) {
       const why = refused?.problem ?? refused ?? {};
-      throw new Error(`Line ${number(from + (refused?.line ?? 1))}: ${why.detail ?? why.title ?? 'not applied'} ${count(applied, 'line')} of ${number(lines.length)} took effect.`);
+      throw new Error(`Line ${number(from + (refused?.line ?? 1))}: ${why.detail ?? why.title ?? 'The line was not applied.'} Applied ${number(applied)} of ${count(lines.length, 'line')}.`);
     }
     told(applied);
   }

@@ -3,6 +3,7 @@ import { get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { count, number } from '../../lib/format.js';
 import { ask, button, confirm, copyable, failure, field, loading, tell, toast } from '../../lib/parts.js';
+import { mayAll, maySome } from '../../lib/permissions.js';
 import { bulk, exportKeys } from './files.js';
 import { createKey } from './names.js';
 import { transact } from './value.js';
@@ -13,6 +14,7 @@ const OPERATIONS_MAX = 128;
 export function folderView(prefix, { signal, go, reload, back }) {
   const facts = h('div.facts', loading('the number of keys'));
   let keys = 0;
+  const mayWrite = mayAll('write', 'key', prefix);
   const act = (run) => () => run().catch(tell);
   get('/v1/kv', { prefix, count_only: true }, signal).then((answer) => {
     keys = answer.count;
@@ -51,9 +53,9 @@ export function folderView(prefix, { signal, go, reload, back }) {
 
   return h('div.folder',
     h('header.title', button('', back, { icon: 'right', kind: 'quiet back', label: 'Back to the list' }), copyable(prefix)), facts,
-    h('div.actions', button('New key here', () => createKey(prefix, (key) => { go({ key, folder: null }); reload(); }), { icon: 'plus' }),
-      button('Show only this prefix', () => go({ prefix })), button('Copy…', act(() => move('Copy')), { icon: 'copy' }), button('Rename…', act(() => move('Rename'))),
-      button('Export', act(() => exportKeys(prefix)), { icon: 'download' }), button('Delete…', act(remove), { kind: 'danger' })));
+    h('div.actions', mayWrite && button('New key here', () => createKey(prefix, (key) => { go({ key, folder: null }); reload(); }), { icon: 'plus' }),
+      button('Show only this prefix', () => go({ prefix })), maySome('write', 'key') && button('Copy…', act(() => move('Copy')), { icon: 'copy' }), mayWrite && button('Rename…', act(() => move('Rename'))),
+      button('Export', act(() => exportKeys(prefix)), { icon: 'download' }), mayWrite && button('Delete…', act(remove), { kind: 'danger' })));
 }
 
 /**
@@ -62,7 +64,7 @@ export function folderView(prefix, { signal, go, reload, back }) {
  * @returns { keys, whole }
  */
 async function moveAll(from, to, renames) {
-  if (to.startsWith(from) || from.startsWith(to)) throw new Error('One prefix begins with the other. Choose a different prefix.');
+  if (to.startsWith(from) || from.startsWith(to)) throw new Error('The old and the new prefix overlap. Choose a different prefix.');
   if ((await get('/v1/kv', { prefix: to, count_only: true })).count) throw new Error(`Keys with the prefix ${to} already exist. Nothing was changed.`);
   const items = [];
   for (let after = null, more = true; more;) {

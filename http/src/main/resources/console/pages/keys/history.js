@@ -4,6 +4,7 @@ import { diff } from '../../lib/diff.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { button, choice, failure, loading, tell, toast } from '../../lib/parts.js';
+import { may } from '../../lib/permissions.js';
 import { saveOver } from './save.js';
 
 const PAGE = 30;
@@ -46,8 +47,8 @@ export function historyView(key, now, signal, restored) {
     const before = other === 'now' ? item : items[index + 1];
     const after = other === 'now' ? items[0] : item;
     fill(difference,
-      h('div.about', h('span.soft', `Through ${item.node ?? 'a node'}, ${moment(item.at)}`),
-        item.value !== undefined && item.revision !== now.revision && button('Restore this value', () => restore(item))),
+      h('div.about', h('span.soft', `Written on ${moment(item.at)}${item.node ? ` through node ${item.node}` : ''}`),
+        item.value !== undefined && item.revision !== now.revision && may('write', 'key', key) && button('Revert to this version', () => restore(item))),
       choice('Compare', [['before', 'With the previous version'], ['now', 'With the current version']], other, (which) => { other = which; show(shown); }),
       diff(textOf(before), textOf(after), [before ? `Revision ${before.revision}` : 'Before', `Revision ${after.revision}`]));
   }
@@ -55,7 +56,7 @@ export function historyView(key, now, signal, restored) {
   async function restore(item) {
     try {
       if (!(await saveOver(key, item.value, { ...now, type: item.content_type }))) return;
-      toast(`Restored the value of revision ${item.revision}`);
+      toast(`Reverted to revision ${item.revision}`);
       restored();
     } catch (problem) {
       tell(problem);

@@ -5,6 +5,7 @@ import { editor, indented } from '../../lib/editor.js';
 import { save as saveFile } from '../../lib/files.js';
 import { bytes, duration, number, seconds } from '../../lib/format.js';
 import { badge, button, choice, confirm, copyable, empty, failure, loading, menu, tell, toast } from '../../lib/parts.js';
+import { may, mayAll, maySome } from '../../lib/permissions.js';
 import { historyView } from './history.js';
 import { createKey, moveKey } from './names.js';
 import { saveOver } from './save.js';
@@ -27,6 +28,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
   let now = null;
   let draft = null;
   let saving = false;
+  const mayWrite = may('write', 'key', key);
   let drawn = new AbortController();
   const tabs = h('span');
   fill(place,
@@ -62,7 +64,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
     fill(facts);
     fill(tools);
     fill(tabs);
-    fill(content, empty('Key not found', 'The key was deleted, expired with its lease, or never existed.', button('Create it', () => createKey(key, load), { kind: 'primary' })),
+    fill(content, empty('Key not found', 'The key was deleted, expired with its lease, or never existed.', mayWrite && button('Create the key', () => createKey(key, load), { kind: 'primary' })),
       historyView(key, { revision: 0 }, signal, () => { load(); reload(); }));
   }
 
@@ -76,8 +78,8 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
     drawn.abort();
     drawn = new AbortController();
     const seen = AbortSignal.any([signal, drawn.signal]);
-    fill(facts, badge(now.type.split(';')[0] || 'no type'), h('span', `revision ${now.revision}`), h('span', `version ${number(now.version)}`), h('span', bytes(now.size)), now.lease && lease(now.lease, seen), watchers(key, seen));
-    fill(tabs, choice('Part', [['', 'Value'], ['history', 'History']], tab, (next) => go({ tab: next })));
+    fill(facts, badge(now.type.split(';')[0] || 'no type'), h('span', `revision ${now.revision}`), h('span', `version ${number(now.version)}`), h('span', bytes(now.size)), now.lease && lease(now.lease, seen), mayAll('read', 'cluster') && watchers(key, seen));
+    fill(tabs, choice('View', [['', 'Value'], ['history', 'History']], tab, (next) => go({ tab: next })));
     fill(notice);
     if (tab === 'history') {
       draft = null;
@@ -85,14 +87,14 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
       fill(content, historyView(key, now, signal, load));
     } else if (now.text === null) {
       fill(tools, more());
-      fill(content, empty('Binary value', `The value has ${bytes(now.size)} and is not valid UTF-8.`, button('Download', () => saveFile(now.blob, key), { icon: 'download' })));
+      fill(content, empty('Binary value', `The value (${bytes(now.size)}) is not UTF-8 text, so it cannot be shown.`, button('Download', () => saveFile(now.blob, key), { icon: 'download' })));
     } else if (drafts.has(key)) edit();
     else read();
   }
 
   function read() {
     draft = null;
-    fill(tools, button('Edit', edit, { kind: 'primary' }), more());
+    fill(tools, mayWrite && button('Edit', edit, { kind: 'primary' }), more());
     fill(content, editor({ label: 'Value', value: now.text, json: looksLikeJson(now.text, now.type), readonly: true }).node);
   }
 
@@ -139,12 +141,12 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
   }
 
   const more = () => menu('', [
-    ['Copy to…', () => moveKey('Copy', key, now, go, reload), { icon: 'copy' }],
-    ['Rename…', () => moveKey('Rename', key, now, go, reload), { icon: 'edit' }],
+    maySome('write', 'key') && ['Copy to…', () => moveKey('Copy', key, now, go, reload), { icon: 'copy' }],
+    mayWrite && ['Rename…', () => moveKey('Rename', key, now, go, reload), { icon: 'edit' }],
     ['Download', () => saveFile(now.blob, key), { icon: 'download' }],
-    null,
-    ['Delete…', remove, { icon: 'trash', kind: 'danger' }],
-  ], { label: 'More' });
+    mayWrite && null,
+    mayWrite && ['Delete…', remove, { icon: 'trash', kind: 'danger' }],
+  ], { label: 'More actions' });
 
   async function remove() {
     const before = now;
@@ -171,6 +173,7 @@ export function keyView(place, key, params, { signal, go, reload, back }) {
 /** The time that is left of a lease, counted down. */
 function lease(id, signal) {
   const left = h('span.badge.warn', 'lease');
+  if (!mayAll('manage', 'key')) return left; // a request for the lease of another user would be refused
   let ends = 0;
   const show = () => { left.textContent = `expires in ${duration(Math.max(0, (ends - Date.now()) / 1000))}`; };
   repeat(5000, signal, async () => {

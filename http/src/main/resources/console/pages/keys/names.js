@@ -40,11 +40,11 @@ async function base64(blob) {
 export async function createKey(prefix, done) {
   const name = h('input', { value: prefix, required: true, spellcheck: 'false', autocomplete: 'off' });
   const type = h('select', { onchange() { value.json = type.value === 'application/json'; } }, ['text/plain', 'application/json', 'application/yaml'].map((one) => h('option', one)));
-  const ttl = h('input', { placeholder: 'for ever', pattern: '[0-9]+(s|m|h)' });
+  const ttl = h('input', { placeholder: 'No expiry', pattern: '[0-9]+(s|m|h)' });
   const value = editor({ label: 'Value' });
   const made = await ask({
     title: 'New key', action: 'Create',
-    body: [field('Name', name, 'Use slashes to group keys into folders.'), h('div.pair', field('Type', type), field('Time to live', ttl, 'For example 30s, 5m or 24h')), h('div.field', h('span', 'Value'), value.node)],
+    body: [field('Name', name, 'Use slashes to group keys into directories.'), h('div.pair', field('Type', type), field('Time to live', ttl, 'For example 30s, 5m or 24h')), h('div.field', h('span', 'Value'), value.node)],
     async act() {
       if (value.json && value.fault) throw new Error('The value is not valid JSON. Nothing was created.');
       await writeKey(name.value, value.value, { type: type.value, revision: 0, ttl: ttl.value || null }).catch((problem) => {

@@ -15,7 +15,7 @@ export function searchList({ find, prefix, signal, choose, close }) {
   const found = [];
   const list = longList({
     label: `Keys that contain ${find}`, rowHeight: ROW_HEIGHT,
-    row: (at) => h('div.found', h('div', marked(found[at].key, find)), h('div.soft', found[at].excerpt ? marked(found[at].excerpt.replace(/\s+/g, ' '), find) : 'in the name')),
+    row: (at) => h('div.found', h('div', marked(found[at].key, find)), h('div.soft', found[at].excerpt ? marked(found[at].excerpt.replace(/\s+/g, ' '), find) : 'The name matches')),
     onopen: (at) => choose(found[at]),
   });
   const state = h('div.state', { role: 'status' });
@@ -28,7 +28,7 @@ export function searchList({ find, prefix, signal, choose, close }) {
     const until = found.length + FOUND_PER_TURN;
     let more = true;
     const tell = (text, ...buttons) => fill(state, h('span', text), h('span.end', buttons));
-    const summary = () => `${count(found.length, 'key')} found${prefix ? ` below ${prefix}` : ''}`;
+    const summary = () => `${count(found.length, 'key')} found${prefix ? ` under ${prefix}` : ''}`;
     try {
       while (more && found.length < until) {
         tell(`Searching, ${summary()}`, button('Stop', () => turn.abort()));
@@ -44,8 +44,8 @@ export function searchList({ find, prefix, signal, choose, close }) {
         return;
       }
     }
-    if (found.length === 0 && !more) fill(place, empty('Nothing found', `No name or value contains “${find}”${prefix ? ` below ${prefix}` : ''}.`, button('Show the keys again', close)));
-    else tell(summary(), more && button('Find more', run), button('', close, { icon: 'close', kind: 'quiet', label: 'End the search' }));
+    if (found.length === 0 && !more) fill(place, empty('Nothing found', `No name or value contains “${find}”${prefix ? ` under ${prefix}` : ''}.`, button('Clear the search', close)));
+    else tell(summary(), more && button('Find more', run), button('', close, { icon: 'close', kind: 'quiet', label: 'Close the search' }));
   }
   run();
   return place;

@@ -3,7 +3,7 @@ import { follow, get } from '../../lib/api.js';
 import { calmly, fill, h } from '../../lib/dom.js';
 import { icon } from '../../lib/icons.js';
 import { longList } from '../../lib/list.js';
-import { button, empty, failure, field, loading } from '../../lib/parts.js';
+import { button, empty, failure, loading } from '../../lib/parts.js';
 
 const PAGE = 1000;
 const ROW_HEIGHT = 28;
@@ -86,7 +86,7 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
     } catch (problem) {
       folder.loading = false;
       if (signal.aborted) return;
-      if (folder === root && folder.children.length === 0) showFailure(problem);
+      if (folder === root && folder.children.length === 0) fill(place, failure(problem, () => more(root)));
       else folder.done = true;
     }
   }
@@ -179,19 +179,6 @@ export function keyTree({ prefix, flat, signal, choose, go, reveal }) {
     fill(place, prefix
       ? empty('No keys with this prefix', `No key begins with “${prefix}”.`, button('Show all keys', () => go({ prefix: null })))
       : empty('No keys yet', ['Create the first one here, or from a terminal: ', h('code', 'parley kv put greeting hello')]));
-  }
-
-  /** Who may read only some keys can still open those. */
-  function showFailure(problem) {
-    if (problem.type !== 'forbidden') {
-      fill(place, failure(problem, () => more(root)));
-      return;
-    }
-    const input = h('input', { placeholder: 'orders/' });
-    const said = failure(problem);
-    said.append(h('form.actions', { onsubmit(event) { event.preventDefault(); go({ prefix: input.value }); } },
-      field('Open keys that begin with', input), h('button.button.primary', 'Open')));
-    fill(place, said);
   }
 
   more(root);

@@ -2,6 +2,7 @@
 import { at, follow, get, write } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { button, panel, tell } from '../../lib/parts.js';
+import { may } from '../../lib/permissions.js';
 import { opener, talk, writer } from './parts.js';
 
 /** Those that the nodes use themselves. */
@@ -9,17 +10,18 @@ const OWN = ['control', 'config', 'events', 'telemetry'];
 
 export function channelView({ name, signal, go }) {
   if (!name) {
+    const readable = OWN.filter((one) => may('read', 'channel', one));
     return panel('Channels', h('div.content', opener('Channel', go, 'A channel is created by its first message.'),
-      h('p.soft', 'The nodes use these channels:'), h('div.actions', OWN.map((one) => button(one, () => go({ name: one }))))));
+      readable.length > 0 && h('p.soft', 'The nodes use these channels:'), h('div.actions', readable.map((one) => button(one, () => go({ name: one }))))));
   }
   const path = `${at('/v1/channels', name)}/messages`;
-  const lines = talk(`Messages of ${name}`, 'No messages yet.');
+  const lines = talk(`Messages in ${name}`, 'No messages yet.');
   const add = ({ at: time, node, data }) => lines.add(time, node, JSON.stringify(data));
   get(path, {}, signal).then(async ({ messages, next }) => {
     messages.forEach(add);
     await follow(path, { after: next ?? null }, { signal, told: ({ data }) => data.data !== undefined && add(data) });
   }).catch((problem) => !signal.aborted && tell(problem));
-  const place = panel(name, lines.node, h('div.content', writer('Message (JSON or text)', (text) => write('POST', path, { body: { data: parsed(text) } }))));
+  const place = panel(name, lines.node, may('write', 'channel', name) && h('div.content', writer('Message (JSON or text)', (text) => write('POST', path, { body: { data: parsed(text) } }))));
   place.querySelector('header').append(h('div.end', button('Open another channel', () => go({ name: null }))));
   return place;
 }

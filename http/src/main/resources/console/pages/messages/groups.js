@@ -3,14 +3,16 @@ import { at, get } from '../../lib/api.js';
 import { fill, h, repeat } from '../../lib/dom.js';
 import { ago, moment } from '../../lib/format.js';
 import { button, empty, failure, loading, panel, table } from '../../lib/parts.js';
+import { may } from '../../lib/permissions.js';
 import { opener } from './parts.js';
 
 const OWN = ['chat_clients', 'chat_servers'];
 
 export function groupView({ name, signal, go }) {
   if (!name) {
+    const readable = OWN.filter((one) => may('read', 'group', one));
     return panel('Groups', h('div.content', opener('Group', go, 'A group exists while it has members.'),
-      h('p.soft', 'The chat uses these groups:'), h('div.actions', OWN.map((one) => button(one, () => go({ name: one }))))));
+      readable.length > 0 && h('p.soft', 'The chat uses these groups:'), h('div.actions', readable.map((one) => button(one, () => go({ name: one }))))));
   }
   const list = h('div', loading('members'));
   repeat(2000, signal, async () => {
@@ -19,7 +21,7 @@ export function groupView({ name, signal, go }) {
       fill(list, members.length === 0 ? empty('No members', 'A member joins with a PUT request, and stays as long as it repeats the request.') : table(name, [
         { name: 'Member', cell: ({ member }) => h('strong', member) },
         { name: 'Node', cell: ({ node }) => node },
-        { name: 'Since', cell: ({ joined_at: since }) => h('time', { datetime: since, title: moment(since) }, ago(since)) },
+        { name: 'Joined', cell: ({ joined_at: since }) => h('time', { datetime: since, title: moment(since) }, ago(since)) },
         { name: 'Data', kind: 'mono', cell: ({ data }) => JSON.stringify(data) },
       ], members));
     } catch (problem) {

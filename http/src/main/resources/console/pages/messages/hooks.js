@@ -3,6 +3,7 @@ import { at, get, write } from '../../lib/api.js';
 import { fill, h, refill, repeat } from '../../lib/dom.js';
 import { moment } from '../../lib/format.js';
 import { ask, badge, button, confirm, empty, failure, field, loading, menu, panel, table, toast } from '../../lib/parts.js';
+import { may, maySome } from '../../lib/permissions.js';
 
 const POLL_MILLIS = 3000;
 
@@ -17,7 +18,7 @@ export function hookView({ signal }) {
       { name: 'Limited to', cell: ({ prefix, profiles = [] }) => h('span', profiles.map((profile) => badge(profile)), prefix && h('code', prefix)) },
       { name: 'URL', kind: 'mono', cell: ({ url }) => url },
       { name: 'Delivery', cell: delivery },
-      { name: '', cell: (hook) => menu('', [['Edit…', () => edit(hook).then(load)], ['Delete…', () => remove(hook.id).then(load), { icon: 'trash', kind: 'danger' }]], { label: `Actions for ${hook.id}`, kind: 'quiet' }) },
+      { name: '', cell: (hook) => may('manage', 'hook', hook.id) && menu('', [['Edit…', () => edit(hook).then(load)], ['Delete…', () => remove(hook.id).then(load), { icon: 'trash', kind: 'danger' }]], { label: `Actions for ${hook.id}`, kind: 'quiet' }) },
     ], hooks));
   async function load() {
     try {
@@ -32,7 +33,7 @@ export function hookView({ signal }) {
   }
   repeat(POLL_MILLIS, signal, load);
   const place = panel('Hooks', list);
-  place.querySelector('header').append(h('div.end', button('New hook', () => edit({ event: '*' }).then(load), { icon: 'plus' })));
+  place.querySelector('header').append(h('div.end', maySome('manage', 'hook') && button('New hook', () => edit({ event: '*' }).then(load), { icon: 'plus' })));
   return place;
 }
 
@@ -54,8 +55,8 @@ async function edit(hook) {
     body: [
       field('Name', id),
       field('URL', url, 'Each event is sent to this address in a POST request.'),
-      field('Events', event, 'Enter names such as config_changed or node_left, separated by commas. * stands for all, but includes config_changed only if the hook is limited below.'),
-      field('Profiles', profiles, 'Optional. Limits the hook to the configuration of these environments, such as prod.'),
+      field('Events', event, 'Enter names such as config_changed or node_left, separated by commas. Enter * for all events, which includes config_changed only if you set environments or a prefix below.'),
+      field('Environments', profiles, 'Optional. Limits the hook to the configuration of these environments, such as prod.'),
       field('Prefix', prefix, 'Optional. Limits the hook to the configuration paths that begin with this text.'),
     ],
     act: () => write('PUT', at('/v1/hooks', id.value), {

@@ -3,6 +3,7 @@ import { at, follow, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, number } from '../../lib/format.js';
 import { button, failure, field, loading, panel, table, tell } from '../../lib/parts.js';
+import { may } from '../../lib/permissions.js';
 import { opener, talk, writer } from './parts.js';
 
 const USER = 'parley.user';
@@ -34,7 +35,7 @@ function room(name, signal, go) {
   // The stream begins before the last messages are read, so that none is missed in between.
   follow(`${path}/events`, {}, { signal, told: ({ data }) => add(data) }).catch(tell);
   get(`${path}/messages`, { limit: 100 }, signal).then(({ messages }) => messages.forEach(add), (problem) => !signal.aborted && tell(problem));
-  const place = panel(name, lines.node, h('div.content',
+  const place = panel(name, lines.node, may('write', 'chat', name) && h('div.content',
     writer(`Write to ${name}`, (text) => write('POST', `${path}/messages`, { body: { text, ...(user.value && { user: user.value }) } }), field('Your name', user))));
   place.querySelector('header').append(h('div.end', button('All rooms', () => go({ name: null }))));
   return place;

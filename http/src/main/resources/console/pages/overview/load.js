@@ -14,7 +14,7 @@ const MEASURES = [
   { title: 'Requests per second', format: rate, least: 1, of: (load) => load.requests.map((count) => count / load.interval_seconds) },
   { title: 'Mean latency', format: millis, least: 1, of: (load) => load.latency_micros.map((micros, at) => (load.requests[at] ? micros / 1000 : null)) },
   { title: 'Revisions per second', format: rate, least: 1, of: (load) => load.revisions.map((count) => count / load.interval_seconds) },
-  { title: 'Size of the log', format: bytes, least: 1024, of: (load) => load.log_bytes },
+  { title: 'Log size', format: bytes, least: 1024, of: (load) => load.log_bytes },
 ];
 
 /** @returns { node, show(loads) }; null stands for a node that did not answer, so that the others keep their colours */

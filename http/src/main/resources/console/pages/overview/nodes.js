@@ -3,6 +3,7 @@ import { at, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { ago, bytes, count, moment } from '../../lib/format.js';
 import { badge, confirm, loading, menu, meter, panel, tell, toast } from '../../lib/parts.js';
+import { mayAll } from '../../lib/permissions.js';
 import { demote, promote, replace } from './voters.js';
 
 const STATES = { ready: 'good', suspected: 'bad', away: 'bad', leaving: 'warn' };
@@ -20,10 +21,10 @@ export function nodeTable(signal, changed) {
   function rowOf(id) {
     if (!rows.has(id)) {
       const cells = COLUMNS.map(([name, kind]) => h('td', { class: kind, 'data-name': name || null }));
-      fill(cells.at(-1), menu('', [
+      fill(cells.at(-1), mayAll('write', 'cluster') && menu('', [
         ['Scrub', () => scrub(id, cells[1], signal), { icon: 'search' }],
         ['Promote to voter…', () => promote(id).then(changed)],
-        ['Demote from voter…', () => demote(id).then(changed)],
+        ['Demote to non-voter…', () => demote(id).then(changed)],
         ['Replace this voter…', () => replace(id, shown).then(changed)],
         ['Drain…', () => drain(id).then(changed), { icon: 'moon', kind: 'danger' }],
         ['Remove from the cluster…', () => remove(id).then(changed), { icon: 'trash', kind: 'danger' }],

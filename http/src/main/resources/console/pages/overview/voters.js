@@ -17,36 +17,36 @@ export function voterSummary(voters) {
 export async function promote(id) {
   const done = await ask({
     title: `Promote ${id}?`,
-    body: h('p', `${id} catches up with the leader and then votes. Keep three or five voters.`),
+    body: h('p', `${id} catches up with the leader and then becomes a voter. A cluster should have three or five voters.`),
     action: 'Promote',
     act: () => change(id, 'promote'),
   });
-  if (done) toast(`${id} is a voter`);
+  if (done) toast(`${id} is now a voter`);
 }
 
 export async function demote(id) {
   const done = await confirm({
     title: `Demote ${id}?`,
-    text: `${id} loses its vote and continues to serve. The cluster may tolerate fewer failures afterwards.`,
+    text: `${id} stops being a voter, but continues to serve requests. The cluster may tolerate fewer failures afterwards.`,
     action: 'Demote',
     act: () => change(id, 'demote'),
   });
-  if (done) toast(`${id} no longer votes`);
+  if (done) toast(`${id} is no longer a voter`);
 }
 
 /** @param members all members of the cluster; those without a vote are offered as successors */
 export async function replace(id, members) {
   const candidates = members.filter((member) => member.voter === false && member.id !== id);
   if (candidates.length === 0) {
-    toast('Every node is a voter already. Start another node with --join first.', 'bad');
+    toast('Every node is already a voter. Start another node with --join first.', 'bad');
     return;
   }
   const successor = h('select', candidates.map((member) => h('option', { value: member.id }, member.id)));
   const done = await ask({
     title: `Replace the voter ${id}?`,
-    body: [h('p', `The vote of ${id} moves to another node in one step. ${id} may be down.`), field('New voter', successor)],
+    body: [h('p', `Another node replaces ${id} as a voter in one step. This also works while ${id} is down.`), field('New voter', successor)],
     action: 'Replace',
     act: () => change(id, 'replace', { by: successor.value }),
   });
-  if (done) toast(`${successor.value} votes in place of ${id}`);
+  if (done) toast(`${successor.value} has replaced ${id} as a voter`);
 }

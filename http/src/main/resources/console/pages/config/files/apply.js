@@ -27,7 +27,7 @@ export function applyFile(entries, fileValues, untyped) {
   for (const [setting, members] of bySetting(stored)) {
     const paths = [...members.keys()];
     const isPartial = settings.has(setting) && paths.some((path) => !wanted.has(path));
-    if (isPartial && areMapKeys([...paths, ...settings.get(setting).keys()])) throw unsupported(null, `a part of the numbered map ${setting}`);
+    if (isPartial && areMapKeys([...paths, ...settings.get(setting).keys()])) throw unsupported(null, `changing only some numeric keys of the map ${setting}`);
   }
   const kept = [];
   for (const [path, value] of stored) {
@@ -36,7 +36,7 @@ export function applyFile(entries, fileValues, untyped) {
     if (replacement) {
       if (holdsSecret(value) && !holdsSecret(replacement)) throw new FileFault(null, `The file would replace the sealed value of ${path} with plain text; remove the key from the file, or seal its value with parley config seal`);
     } else if (!folders.has(path) && (above === undefined || isEmptyObject(wanted.get(above)))) kept.push(path);
-    else if (!isEmptyObject(value)) throw new FileFault(null, `The file cannot be stored beside the entry ${path}; delete that entry first, or use parley config apply --prune`);
+    else if (!isEmptyObject(value)) throw new FileFault(null, `The file conflicts with the existing entry ${path}; delete that entry first, or use parley config apply --prune`);
   }
 
   /** An empty object only says that a branch exists, which the values that stay below it do as well. */
@@ -62,7 +62,7 @@ function inStoredSpelling(fileValues, stored, untyped) {
     const [storedPath = path] = spellings;
     const isAmbiguous = spellings.length > 1 || storedSpellings.has(path)
       || (untyped && ([...present.values()].some(Array.isArray) || (isElement && storedPath !== path)));
-    if (isAmbiguous) throw unsupported(null, `${path} where the layer has it in another form`);
+    if (isAmbiguous) throw unsupported(null, `changing ${path}, which the layer stores with a different spelling or structure`);
     const target = isElement ? path : storedPath;
     const former = stored.get(target);
     const model = former ?? [...present].find(([other]) => nameOf(other) === nameOf(path).replace(/\[\d+]/g, '[0]'))?.[1];
@@ -73,7 +73,7 @@ function inStoredSpelling(fileValues, stored, untyped) {
   }
   const folders = new Set([...wanted.keys(), ...fileValues.keys()].flatMap(pathsAbove));
   const blocked = moved.find((path) => folders.has(path) || pathsAbove(path).some((other) => wanted.has(other) || fileValues.has(other)));
-  if (blocked !== undefined) throw unsupported(null, `${nameOf(blocked)} where the layer has it in another form`);
+  if (blocked !== undefined) throw unsupported(null, `changing ${nameOf(blocked)}, which the layer stores with a different spelling or structure`);
   return wanted;
 }
 

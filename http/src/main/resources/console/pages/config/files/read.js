@@ -26,7 +26,7 @@ export async function readFile(name, bytes, { to = null, profiles = [] }) {
   if (!READERS.has(format)) throw new FileFault(null, 'The console reads files that end in .yml, .yaml, .json, .jsonc or .properties. For TOML and env files, use parley config apply');
   if (bytes.length > BYTES_MAX) throw new FileFault(null, `The file is larger than ${BYTES_MAX >> 20} MiB`);
   const isJson = READERS.get(format) === readJson;
-  if (to === null && isJson && /\.schema$/i.test(stem)) throw unsupported(null, 'the schema of an application');
+  if (to === null && isJson && /\.schema$/i.test(stem)) throw unsupported(null, 'uploading the schema of a service');
   const text = decode(bytes, format);
   if (text.split('\n', LINES_MAX + 2).length > LINES_MAX + 1) throw new FileFault(null, `The file has more than ${LINES_MAX} lines`);
   const warnings = [];
@@ -48,7 +48,7 @@ export async function readFile(name, bytes, { to = null, profiles = [] }) {
 
 function withDocument(layer, { line, values }) {
   for (const [setting, members] of bySetting(values)) {
-    if (layer.has(setting) && areMapKeys([...layer.get(setting).keys(), ...members.keys()])) throw unsupported(line, `the numbered map ${setting} from several documents`);
+    if (layer.has(setting) && areMapKeys([...layer.get(setting).keys(), ...members.keys()])) throw unsupported(line, `merging the numeric keys of the map ${setting} from several documents`);
     layer.set(setting, members);
   }
   return layer;
@@ -106,7 +106,7 @@ function documentOf(line, tree, selectsProfiles, warn) {
     if (setting === 'spring.config.activate.oncloudplatform') throw unsupported(line, `documents with ${nameOf(path)}`);
     if (setting === 'spring.config.import' && value !== null) {
       const locations = [value].flat().join(',').split(',');
-      if (!locations.every((location) => /^\s*(?:optional:)?(?!optional:)[\w-]+:/.test(location))) throw unsupported(line, 'the files that spring.config.import names');
+      if (!locations.every((location) => /^\s*(?:optional:)?(?!optional:)[\w-]+:/.test(location))) throw unsupported(line, 'importing files with spring.config.import');
       warn(line, 'spring.config.import is stored but not followed.');
     }
     if (/(?<!\\)(?:\\\\)*\\ud[89a-f]/.test(JSON.stringify(path) + json)) throw new FileFault(null, `${path} contains half of a surrogate pair, which is not a Unicode character`);
@@ -152,7 +152,7 @@ function belowPrefix(prefix, warn) {
   return {
     own: prefix,
     prefixesOf({ line, profiles }) {
-      if (profiles.length) warn(line, `The document for the profile ${profiles.join(', ')} is left out, because the destination is one prefix.`);
+      if (profiles.length) warn(line, `The document for the profile ${profiles.join(', ')} is skipped, because the destination is a single prefix.`);
       return profiles.length ? [] : [prefix];
     },
   };
@@ -162,8 +162,8 @@ function belowPrefix(prefix, warn) {
 function byFileName(stem, listed, warn) {
   const [suffix] = listed.filter((profile) => stem.endsWith(`-${profile}`) || stem.endsWith(`.${profile}`)).sort((a, b) => b.length - a.length);
   const [app, profile] = suffix ? [stem.slice(0, -suffix.length - 1), suffix] : [stem, BASE];
-  if (!isName(app) || !isProfile(profile)) throw new FileFault(null, 'The file name must begin with the name of an application; rename the file, or choose one prefix as its destination');
-  if (/[-.]/.test(app) && (!suffix || app.startsWith(`${SHARED}-`))) warn(null, `The file is read as the application ${app}. If its name ends in a profile, cancel and list that profile.`);
+  if (!isName(app) || !isProfile(profile)) throw new FileFault(null, 'The file name must begin with the name of a service; rename the file, or choose a prefix as its destination');
+  if (/[-.]/.test(app) && (!suffix || app.startsWith(`${SHARED}-`))) warn(null, `The file will configure the service ${app}. If the file name ends in an environment, cancel and add that environment to the list.`);
   return {
     own: layerOf(app, profile),
     prefixesOf({ line, profiles }) {

@@ -21,7 +21,7 @@ export function resolvePlain(text, line) {
   if (text.length > NUMBER_LENGTH_MAX) throw unsupported(line, `numbers of more than ${NUMBER_LENGTH_MAX} digits`);
   if (!isInteger && /[eE][-+]?\d{9}/.test(text)) throw unsupported(line, 'a number with such a large exponent; quote it if it is meant as text');
   if (JSON_NUMBER.test(text)) return { value: new Decimal(text), changed: false };
-  if (!isInteger) throw unsupported(line, 'this form of a number; quote it, or write it as in JSON');
+  if (!isInteger) throw unsupported(line, 'this number format; quote it, or write it as in JSON');
   return { value: new Decimal(String(integerOf(text.replaceAll('_', '')))), changed: true };
 }
 

@@ -25,6 +25,11 @@ public final class Rights {
         return new Rights(List.copyOf(permissions), false);
     }
 
+    /** Empty for an unlimited user. */
+    public List<Permission> permissions() {
+        return permissions;
+    }
+
     public boolean isUnlimited() {
         return unlimited;
     }

@@ -131,10 +131,30 @@ public final class AccessResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
             JsonWriter json = new JsonWriter(128);
-            json.object().name("mode").text(text(Access.state(read.view()).mode()));
-            json.name("user").text(request.caller().user()).end();
-            return read.mark(Answer.json(200, json));
+            Mode mode = Access.state(read.view()).mode();
+            String user = request.caller().user();
+            json.object().name("mode").text(text(mode)).name("user").text(user);
+            Rights rights = Access.rights(read.view(), user, read.revision());
+            if (mode == Mode.ENFORCE && !rights.isUnlimited()) {
+                writeRoles(json, read, user);
+                json.name("permissions").array();
+                rights.permissions().stream()
+                        .map(Permission::toString)
+                        .distinct()
+                        .forEach(json::text);
+                json.endArray();
+            }
+            return read.mark(Answer.json(200, json.end()));
         }
+    }
+
+    private static void writeRoles(JsonWriter json, OpenRead read, String user) {
+        json.name("roles").array();
+        Access.user(read.view(), user, read.revision())
+                .map(Access.User::roles)
+                .orElse(List.of())
+                .forEach(json::text);
+        json.endArray();
     }
 
     private static String text(Mode mode) {
@@ -214,12 +234,8 @@ public final class AccessResource implements Resource {
             JsonWriter json = new JsonWriter(256);
             json.object().name("allowed").bool(missing.isEmpty());
             missing.ifPresent(part -> json.name("missing").text(part.toString()));
-            json.name("roles").array();
-            Access.user(read.view(), user, read.revision())
-                    .map(Access.User::roles)
-                    .orElse(List.of())
-                    .forEach(json::text);
-            return read.mark(Answer.json(200, json.endArray().end()));
+            writeRoles(json, read, user);
+            return read.mark(Answer.json(200, json.end()));
         }
     }
 

@@ -1,34 +1,48 @@
 package dev.parley.http.api.config;
 
+import com.google.common.collect.Iterables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.ProfileEffect;
 import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.appconfig.ValueChange;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Texts;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the member {@code effect} of a dry run: the profiles of applications that would get other values outside of any roll-out. */
 final class ChangeEffect {
+    /** Values are listed only on request, because pipelines print the effect into their logs. */
+    static final String VALUES = "values";
+
     private static final int PROFILES_MAX = 20_000;
     private static final int TEXTS_PER_LIST_MAX = 20;
     private static final int TEXT_CHARS_MAX = 500;
     private static final int CHARS_MAX = 2 << 20;
+    private static final int VALUES_PER_PROFILE_MAX = 1_000;
+    private static final int VALUE_BYTES_MAX = 16 << 10;
+    private static final int ALL_VALUES_BYTES_MAX = 2 << 20;
+    private static final int VALUE_OVERHEAD_BYTES = 64;
     private static final List<Long> PROPOSED = List.of(ProposedLayers.PROPOSAL);
 
     private final ProposedLayers layers;
     private final JsonWriter json;
+    private final boolean withValues;
+    private long valueBytes;
     private int listed;
     private long chars;
     private int unaffected;
     private int omitted;
 
-    ChangeEffect(ProposedLayers layers, JsonWriter json) {
+    ChangeEffect(ProposedLayers layers, JsonWriter json, boolean withValues) {
         this.layers = layers;
         this.json = json;
+        this.withValues = withValues;
     }
 
     void write(List<ConfigChange> changes) {
@@ -93,6 +107,9 @@ final class ChangeEffect {
         writeTexts("removed", effect.removed());
         writeTexts("problems", effect.problems());
         writeTexts("warnings", effect.warnings());
+        if (withValues) {
+            writeValues(effect.values());
+        }
         json.end();
     }
 
@@ -104,6 +121,34 @@ final class ChangeEffect {
                     after -> layers.withMerged(prefixes, List.of(), before -> ProfileEffect.between(before, after)));
         } catch (UnrepresentableConfig tooLarge) {
             return ProfileEffect.undeliverable(tooLarge.sentence());
+        }
+    }
+
+    /** The values have a limit of their own, so that large values do not shorten the list of affected profiles. */
+    private void writeValues(List<ValueChange> values) {
+        json.name(VALUES).array();
+        for (ValueChange value : Iterables.limit(values, VALUES_PER_PROFILE_MAX)) {
+            if (valueBytes > ALL_VALUES_BYTES_MAX) {
+                break;
+            }
+            valueBytes += value.name().length() + VALUE_OVERHEAD_BYTES;
+            json.object().name("name").text(value.name());
+            writeValue("from", value.before());
+            writeValue("to", value.after());
+            json.end();
+        }
+        json.endArray();
+    }
+
+    private void writeValue(String field, @Nullable Bytes value) {
+        if (value == null) {
+            return;
+        }
+        if (value.size() > VALUE_BYTES_MAX) {
+            json.name(field + "_omitted").bool(true);
+        } else {
+            valueBytes += value.size();
+            json.name(field).json(value.unsafeArray());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.message.Params;
 import dev.parley.coordination.config.ConfigChecker.Fault;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
@@ -17,6 +16,7 @@ import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
@@ -144,8 +144,10 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
             JsonWriter json = new JsonWriter(512).object();
             paths(json, change.changes());
             if (request.someParams(List.of(EFFECT)).flag(EFFECT)) {
-                new ChangeEffect(layers, json).write(change.changes());
- ChangeObstacles.write(json, request.caller(), read, change);
+                boolean withValues =
+                        request.someParams(List.of(ChangeEffect.VALUES)).flag(ChangeEffect.VALUES);
+                new ChangeEffect(layers, json, withValues).write(change.changes());
+                ChangeObstacles.write(json, request.caller(), read, change);
             }
             return Answer.json(200, json.end()).revision(read.revision());
         }

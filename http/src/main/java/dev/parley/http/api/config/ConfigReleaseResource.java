@@ -45,7 +45,8 @@ import java.util.stream.Stream;
 /** {@code /v1/config-releases} and {@code /v1/config-rollbacks}: several entries in one agreement, all or none. */
 public final class ConfigReleaseResource implements Resource {
     private static final List<String> RELEASE_PARAMETERS = Stream.concat(
-                    ConfigResource.WRITE_PARAMETERS.stream(), Stream.of(ConfigChanges.DRY_RUN, ConfigChanges.EFFECT))
+                    ConfigResource.WRITE_PARAMETERS.stream(),
+                    Stream.of(ConfigChanges.DRY_RUN, ConfigChanges.EFFECT, ChangeEffect.VALUES))
             .toList();
 
     private final ConfigChanges agreements;
@@ -66,6 +67,9 @@ public final class ConfigReleaseResource implements Resource {
     private Answer release(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(RELEASE_PARAMETERS);
+        if (params.flag(ChangeEffect.VALUES) && !params.flag(ConfigChanges.EFFECT)) {
+            throw Problem.parameter(ChangeEffect.VALUES, "The parameter values requires effect=true.");
+        }
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         ReleaseBody release = JsonObject.read(request, content, body -> {

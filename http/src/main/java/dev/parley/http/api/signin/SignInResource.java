@@ -15,7 +15,9 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.oidc.Discovery;
+import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.Access.Mode;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -50,7 +52,8 @@ public final class SignInResource implements Resource {
     }
 
     private Answer list(Context ctx) {
-        ApiRequest.of(ctx).params(List.of());
+        ApiRequest request = ApiRequest.of(ctx);
+        request.params(List.of());
         JsonWriter json = new JsonWriter(256).object().name("issuers").array();
         for (Access.Issuer issuer : issuers.all()) {
             if (issuer.settings().signsInPeople()) {
@@ -61,7 +64,14 @@ public final class SignInResource implements Resource {
                 json.end();
             }
         }
-        return Answer.json(200, json.endArray().end());
+        json.endArray();
+        // Otherwise the console could only find out from a 401, which the audit log records as a refusal.
+        request.replica().view().ifPresent(newest -> {
+            try (StateView view = newest) {
+                json.name("required").bool(Access.state(view).mode() == Mode.ENFORCE);
+            }
+        });
+        return Answer.json(200, json.end());
     }
 
     private Answer begin(Context ctx) {

@@ -67,9 +67,6 @@ final class ConsoleBrowserTest {
     private static final Map<String, String> LETTERS =
             Map.of("Coordination", "l", "Leases", "e", "Proof", "r", "Audit log", "u");
 
-    /** Hints of other fields mention stages, too. */
-    private static final Pattern STAGES = Pattern.compile("^Stages");
-
     @TempDir
     static Path directory;
 
@@ -140,7 +137,7 @@ final class ConsoleBrowserTest {
     private void upload(String name, String text) {
         dialog().locator("input[type=file]")
                 .setInputFiles(new FilePayload(name, "text/plain", text.getBytes(StandardCharsets.UTF_8)));
-        button("Show the plan").click();
+        button("Preview").click();
     }
 
     /** Stores a secret as the command line does. @return its sealed text, as JSON */
@@ -169,7 +166,7 @@ final class ConsoleBrowserTest {
     @Test
     @DisplayName("the overview has a node scrub itself, and all pages together take less than 400 kB")
     void anotherNodeIsScrubbed() {
-        visit("");
+        visit("overview");
         assertThat(page).hasTitle("Overview · Parley");
         for (String node : List.of("n1", "n2", "n3")) {
             assertThat(page.getByRole(AriaRole.ROW, new Page.GetByRoleOptions().setName(node)))
@@ -335,11 +332,11 @@ final class ConsoleBrowserTest {
                 "/v1/config-acks",
                 "{\"client\":\"web-17\",\"path\":\"shop/limits\",\"revision\":" + revision
                         + ",\"status\":\"rejected\",\"reason\":\"<b>day</b> is above 1000\"}");
-        assertThat(page.getByText(Pattern.compile("web-17 refused revision \\d+: <b>day</b> is above 1000")))
+        assertThat(page.getByText(Pattern.compile("web-17 rejected revision \\d+: <b>day</b> is above 1000")))
                 .isVisible();
         button("History").click();
         assertThat(page.getByText("more for all")).isVisible();
-        assertThat(page.getByText("n1 ack")).isVisible();
+        assertThat(page.getByText("n1 accepted")).isVisible();
         assertReadable(page);
     }
 
@@ -372,6 +369,7 @@ final class ConsoleBrowserTest {
         assertReadable(page);
         assertEquals("{}", read("/v1/config?prefix=orders/_base/"));
         button("Publish").click();
+        assertThat(dialog()).hasCount(0);
         assertThat(row("db.timeout")).containsText("1.10");
         assertEquals(
                 "{\"orders/_base/country\":false,\"orders/_base/db/pool\":10,\"orders/_base/db/timeout\":1.10}",
@@ -387,19 +385,16 @@ final class ConsoleBrowserTest {
         assertNoSealedText();
         assertReadable(page);
 
-        button("Promote").click();
-        assertThat(page.getByLabel("db.password")).isDisabled();
-        assertThat(page.getByText("A sealed value belongs to its layer and cannot be promoted."))
-                .isVisible();
-        page.getByLabel("db.pool").check();
-        assertNoSealedText();
-        assertReadable(page);
-        button("Promote 1 value…").click();
-        dialog().getByLabel(STAGES).fill("10% for 5m");
-        button("Publish").click();
-        assertThat(dialog()).containsText("such as 5%:10m");
-        dialog().getByLabel(STAGES).fill("zone=a:1h 50%,zone=b:1h");
-        button("Publish").click();
+button("Promote…").click();
+dialog().getByLabel(Pattern.compile("^From")).selectOption("test");
+dialog().getByLabel("db.pool").check();
+assertNoSealedText();
+button("Preview").click();
+dialog().getByLabel("In stages").check();
+dialog().getByLabel(Pattern.compile("^Instances")).selectOption("Other labels…");
+textbox("Labels").fill("zone=a");
+button("Add a stage").click();
+button("Start the roll-out").click();
         assertThat(dialog()).hasCount(0);
         assertEquals("{\"orders/prod/db/pool\":20}", read("/v1/config?prefix=orders/prod/"));
         assertEquals(
@@ -413,7 +408,7 @@ final class ConsoleBrowserTest {
                 .click();
         Locator rollout = page.locator(".rollout");
         assertThat(rollout).containsText(Pattern.compile("Roll-out \\d+running.*Started .* by console"));
-        assertThat(rollout.getByRole(AriaRole.LISTITEM)).containsText(new String[] {"zone=a:1h", "50%,zone=b:1h"});
+        assertThat(rollout.getByRole(AriaRole.LISTITEM)).containsText(new String[] {"zone=a for 10 min", "50% of all instances for 10 min"});
         assertThat(rollout.getByRole(AriaRole.CELL))
                 .containsText(new String[] {"orders/prod/db/pool", "20", "12345678901234567890", "web-1"});
         assertReadable(page);
@@ -425,9 +420,10 @@ final class ConsoleBrowserTest {
         button("New roll-out").click();
         dialog().getByLabel("Path").fill("orders/prod/db/pool");
         dialog().getByLabel("New value").fill("30");
-        dialog().getByLabel(STAGES).fill("5%:1h");
-        button("Start").click();
-        assertThat(rollout).containsText("5%:1hrunning");
+        button("Preview").click();
+dialog().getByLabel("Percentage").fill("5");
+button("Start the roll-out").click();
+        assertThat(rollout).containsText("5% of all instances for 10 minrunning");
     }
 
     @Test
@@ -437,7 +433,7 @@ final class ConsoleBrowserTest {
         others("PUT", "/v1/config/billing/prod/country", "\"no\"");
         others("PUT", "/v1/config/billing/prod/old", "1");
         String sealed = putSecret("billing/prod/", "password");
-        visit("config?app=billing&profile=prod&tab=yaml");
+        visit("config?view=values&yaml=billing/prod/");
         Locator yaml = page.getByLabel("YAML of billing/prod/");
         assertThat(yaml).hasValue("country: \"no\"\nlimits:\n  day: 1.50\nold: 1\npassword: (sealed)\n");
         assertReadable(page);
@@ -445,17 +441,17 @@ final class ConsoleBrowserTest {
         assertThat(page.getByText("Line 2: The key a occurs twice")).isVisible();
         yaml.fill("country: \"no\"\nlimits:\n  day: 2.50\ndb:\n  password: (sealed)\n");
         others("PUT", "/v1/config/billing/prod/country", "\"se\"");
-        button("Review…").click();
+        button("Preview…").click();
         assertThat(dialog()).containsText("1 to add, 1 to change, 2 to delete");
         assertThat(dialog()).containsText("The dry run passed");
         assertNoSealedText();
 
         others("PUT", "/v1/config/billing/prod/old", "2");
         button("Publish").click();
-        assertThat(dialog()).containsText("Somebody changed these values after this plan was made");
+        assertThat(dialog()).containsText("Somebody changed the configuration after this preview was made");
         assertEquals("2", read("/v1/config/billing/prod/old"));
         button("Cancel").click();
-        button("Review…").click();
+        button("Preview…").click();
         assertThat(dialog()).containsText("Somebody changed billing/prod/old while you were editing");
         button("Publish").click();
         assertThat(yaml).hasValue(Pattern.compile("^country: se"));
@@ -472,8 +468,11 @@ final class ConsoleBrowserTest {
         assertNoSealedText();
 
         visit("config?path=billing/prod/db/password&tab=edit");
-        value().fill("\"plain\"");
-        button("Publish…").click();
+assertThat(button("Replace the secret…")).isVisible();
+assertThat(value()).not().isEditable();
+visit("config?view=values&yaml=billing/prod/");
+yaml.fill("db:\n  password: plain\n");
+button("Preview…").click();
         button("Publish").click();
         assertThat(button("Store as plain text")).isVisible();
         assertEquals(sealed, read("/v1/config/billing/prod/db/password"));
@@ -481,10 +480,11 @@ final class ConsoleBrowserTest {
         assertThat(dialog()).hasCount(0);
         assertEquals("\"plain\"", read("/v1/config/billing/prod/db/password"));
 
-        visit("config?app=billing&profile=prod&tab=yaml");
+        visit("config?view=values&yaml=billing/prod/");
         yaml.fill("token: abc\ndb:\n  password: " + sealed + "\n");
-        button("Review…").click();
+        button("Preview…").click();
         assertThat(dialog()).containsText("billing/prod/token looks like a password");
+assertThat(dialog()).containsText("The dry run passed");
         assertThat(dialog()).not().containsText("\"plain\"");
     }
 
@@ -497,9 +497,9 @@ final class ConsoleBrowserTest {
         visit("coordination");
         assertThat(row("pool")).containsText("1 of 3 permits in use");
         assertThat(row("scheduler")).containsText("<b>a</b>:8080");
-        assertThat(button("Release nightly-report of ann")).isVisible();
+        assertThat(button("Release nightly-report held by ann")).isVisible();
         assertReadable(page);
-        button("Release nightly-report of ann").click();
+        button("Release nightly-report held by ann").click();
         button("Release").click();
         assertThat(page.getByText("Nobody holds a lock.")).isVisible();
         assertTrue(read("/v1/locks").contains("\"items\":[]"));
@@ -569,7 +569,7 @@ final class ConsoleBrowserTest {
 
     @Test
     @DisplayName(
-            "the audit log names a node that cannot be reached, and a page names the permission that its user lacks")
+            "the audit log names a node that cannot be reached, and a user is offered only what they may read")
     void whatCannotBeShownIsExplained() throws IOException {
         try (TestServer server = TestServer.start();
                 Socket notListening = new Socket()) {
@@ -612,7 +612,8 @@ final class ConsoleBrowserTest {
             page.navigate("http://127.0.0.1:" + server.port() + "/console/access");
             dialog().getByLabel(Pattern.compile("^Token")).fill(token);
             page.keyboard().press("Enter");
-            assertThat(page.getByRole(AriaRole.MAIN)).containsText("You need the permission “read access *”");
+            assertThat(row("bob")).containsText("this session");
+assertThat(button("Users")).hasCount(0);
 
             page.navigate("http://127.0.0.1:" + server.port() + "/console/config?view=values");
             assertThat(page.getByRole(AriaRole.MAIN)).containsText("shop/staging/pool");
@@ -629,7 +630,7 @@ final class ConsoleBrowserTest {
             button("New hook").click();
             dialog().getByLabel(Pattern.compile("^Name")).fill("chat");
             dialog().getByLabel(Pattern.compile("^URL")).fill("http://127.0.0.1:9/key");
-            dialog().getByLabel(Pattern.compile("^Profiles")).fill("prod, eu");
+            dialog().getByLabel(Pattern.compile("^Environments")).fill("prod, eu");
             button("Save").click();
             assertThat(row("chat")).containsText(Pattern.compile("prod.*eu.*no result yet"));
             var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
@@ -714,8 +715,8 @@ final class ConsoleBrowserTest {
         others("POST", "/v1/ledgers/orders/entries", "{\"key\":\"o-1\",\"value\":\"created\"}");
         visit("proof?key=proof/a&ledger=orders");
         assertThat(page.getByText("set proof/a to this value")).isVisible();
-        assertThat(page.getByText("hashes lead from that revision to the root")).isVisible();
-        button("Check").last().click();
+        assertThat(page.getByText("hashes matches the root hash")).isVisible();
+        button("Verify").last().click();
         assertThat(page.getByText("in the ledger")).isVisible();
         assertReadable(page);
 
@@ -734,7 +735,7 @@ final class ConsoleBrowserTest {
     @Order(Integer.MAX_VALUE) // last, because the elections that it causes would disturb the other tests
     @DisplayName("voters are counted, demoted, replaced and promoted on the overview")
     void theVotersAreChanged() {
-        visit("");
+        visit("overview");
         assertThat(page.getByText("3 of 3 voters up, tolerates 1 failure")).isVisible();
 
         changeVoter("n3", "Demote");
@@ -776,7 +777,7 @@ final class ConsoleBrowserTest {
     void aNodeThatWillNotReturnIsRemoved() {
         try (TestServer server = TestServer.start()) {
             register(server, "n7", server.port());
-            page.navigate("http://127.0.0.1:" + server.port() + "/console/");
+            page.navigate("http://127.0.0.1:" + server.port() + "/console/overview");
             Locator row = page.getByRole(AriaRole.ROW, new Page.GetByRoleOptions().setName("n7"));
             assertThat(row).containsText("away");
             button("Actions for n7").click();

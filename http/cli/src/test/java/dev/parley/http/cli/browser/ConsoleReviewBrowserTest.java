@@ -54,13 +54,12 @@ final class ConsoleReviewBrowserTest {
         edit("50");
         page.getByLabel("Comment").fill("<b>sale</b>");
         enterStages();
-        click("Publish");
-        click("Ask for a review");
+        click("Request a review");
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
 
         visit("view=reviews");
         assertThat(content()).containsText("by dev: <b>sale</b>");
-        assertThat(Chromium.button(page, "Approve…")).isDisabled();
+        assertThat(Chromium.button(page, "Approve…")).hasCount(0);
         Chromium.assertReadable(page);
         String id = node.output("dev", "config review list --open").split(" ", 2)[0];
         node.run("dev", "config review approve " + id)
@@ -82,10 +81,9 @@ final class ConsoleReviewBrowserTest {
 
     private void aRollbackIsRequestedAndWithdrawn() {
         versions().last().click();
-        click("Roll back to this…");
-        click("Roll back");
+        click("Revert to this version…");
         enterStages();
-        click("Ask for a review");
+        click("Request a review");
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
 
         visit("view=reviews");
@@ -96,9 +94,12 @@ final class ConsoleReviewBrowserTest {
     }
 
     private void anotherUsersReviewIsApproved() {
-        String id = node.output("lead", "config set orders/prod/size 3 --review --stage zone=a:1h");
+        String id = node.output("lead", "config set application/prod/size 3 --review --stage zone=a:1h");
         click("Show review " + id);
         click("Approve…");
+assertThat(page.getByLabel("Effect on orders (prod), table").getByRole(AriaRole.CELL)).hasText(new String[] {"size", "not set", "3"});
+assertThat(page.getByRole(AriaRole.DIALOG)).containsText("This change affects 1 service: orders");
+Chromium.assertReadable(page);
         click("Approve");
         assertThat(content()).containsText("Approved by dev. The approval started roll-out");
     }
@@ -107,12 +108,13 @@ final class ConsoleReviewBrowserTest {
         node.output("admin", "config freeze --profile prod --comment sale");
         page.evaluate("sessionStorage.clear()");
         signIn("admin");
-        assertThat(content()).containsText("The profile prod is frozen: sale");
+        assertThat(content()).containsText("The environment prod is frozen: sale");
         edit("70");
-        click("Publish");
+assertThat(page.getByRole(AriaRole.DIALOG)).containsText("orders/prod is frozen");
         page.getByLabel("This is an emergency").check();
         page.getByLabel("Reason").fill("outage");
-        click("Override");
+        page.getByLabel("All instances at once").check();
+click("Publish");
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertEquals("70", poolOf("zone=b"));
     }
@@ -130,7 +132,10 @@ final class ConsoleReviewBrowserTest {
     }
 
     private void enterStages() {
-        page.getByLabel(Pattern.compile("^Stages")).fill("zone=a:1h");
+        assertThat(page.getByLabel("All instances at once")).isDisabled();
+assertThat(page.locator("dialog .notice.good")).hasCount(0);
+page.getByLabel(Pattern.compile("^Instances")).selectOption("Other labels…");
+page.getByLabel(Pattern.compile("^Labels")).fill("zone=a");
         assertThat(page.getByLabel("stay silent")).hasValue("50%");
     }
 

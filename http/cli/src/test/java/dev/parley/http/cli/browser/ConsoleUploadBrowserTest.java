@@ -70,14 +70,13 @@ final class ConsoleUploadBrowserTest {
     /** Publishes the plan of a file, and gives the reason if the file is refused. */
     private static final String APPLY = """
         async ([name, text, to, prune]) => {
-          const { planOf } = await import('/console/pages/config/upload.js');
+          const { planOf } = await import('/console/pages/changes/upload.js');
           const { FileFault } = await import('/console/pages/config/files/faults.js');
-          const { releaseForm } = await import('/console/pages/config/release.js');
-          const { toJson } = await import('/console/lib/json.js');
+          const { submit } = await import('/console/pages/changes/release.js');
           try {
             const plan = await planOf(name, new TextEncoder().encode(text), { to });
-            const changes = ((prune && plan.option) || plan).changes.map(({ path, after }) => ({ path, text: after === undefined ? null : toJson(after) }));
-            if (changes.length) await releaseForm().send(changes);
+            const { changes } = (prune && plan.option) || plan;
+            if (changes.length) await submit(changes);
             return '';
           } catch (fault) {
             if (fault instanceof FileFault) return fault.message;

@@ -1,0 +1,52 @@
+// The instances that read a change, and how many of them the stages of a roll-out reach.
+import { at, get } from '../../lib/api.js';
+import { count, number } from '../../lib/format.js';
+import { mayAll } from '../../lib/permissions.js';
+import { BASE, layerAt, layerOf, SHARED } from '../config/stored.js';
+
+/** Each request makes the node ask all other nodes, and a shared layer can have hundreds of services. */
+const REQUESTS_MAX = 60;
+const PAGE = 1000;
+
+export const labelsOf = (text = '') => text.split(',').map((label) => label.trim()).filter(Boolean);
+
+/** @param effect from `dryRun`. @returns { instances: [{ labels, isConnected }], isComplete } */
+export async function readAudience(changes, effect) {
+  const places = changes.map(({ path }) => layerAt(path));
+  const layers = new Set(places.map((place) => place?.prefix));
+  const readers = [...places.filter((place) => place && place.app !== SHARED), ...(effect?.affected ?? []).map(({ application, profile }) => ({ app: application, profile }))];
+  const queries = new Map(readers.map(({ app, profile }) => (mayAll('read', 'config', `${app}/`) ? [`${app}/`, { app }] : [layerOf(app, profile), { app, profiles: profile }])));
+  const instances = new Map();
+  let isComplete = places.every(Boolean) && effect?.omitted === 0;
+  let requests = 0;
+
+  async function read({ app, profiles }, after) {
+    const page = ++requests <= REQUESTS_MAX && await get(at('/v1/config-instances', app), { profiles, after, limit: PAGE }).catch(() => null);
+    if (!page || page.unreachable.length) isComplete = false;
+    if (!page) return;
+    page.items
+      .filter((item) => [BASE, ...item.profiles.split(',')].some((profile) => layers.has(layerOf(app, profile)) || layers.has(layerOf(SHARED, profile))))
+      .forEach(({ client, labels, state, profiles: all }) => instances.set(`${app}/${all}/${client}`, { labels: labelsOf(labels), isConnected: state !== 'gone' }));
+    if (page.more) await read({ app, profiles }, page.next);
+  }
+
+  await Promise.all([...queries].filter(([prefix]) => mayAll('read', 'config', prefix)).map(([, query]) => read(query)));
+  return { instances: [...instances.values()], isComplete };
+}
+
+/**
+ * How far a roll-out has come after the last of these stages. A percentage selects instances by a hash of the roll-out's id, which is
+ * not known yet, so its result is an estimate.
+ * @returns { text, isRisky }, where a risky stage may not test the change on any further instance
+ */
+export function reachOf(stages, instances) {
+  const sharesAfter = (some) => instances.map(({ labels }) => Math.max(0, ...some
+    .filter((stage) => labelsOf(stage.labels).every((label) => labels.includes(label))).map(({ percent }) => percent)));
+  const expected = (shares) => shares.reduce((sum, share) => sum + share, 0) / 100;
+  const shares = sharesAfter(stages);
+  const added = expected(shares) - expected(sharesAfter(stages.slice(0, -1)));
+  const about = shares.some((share) => share % 100) ? 'about ' : '';
+  const reach = `Reaches ${about}${number(Math.round(expected(shares)))} of ${count(instances.length, 'instance')}${stages.length > 1 ? ', including earlier stages' : ''}.`;
+  if (added >= 1) return { text: reach, isRisky: false };
+  return { text: `${reach} This stage ${added ? 'may add' : 'adds'} no instance, which can pause the roll-out.`, isRisky: true };
+}

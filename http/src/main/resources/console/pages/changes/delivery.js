@@ -1,0 +1,73 @@
+// The part of a confirmation that asks how to publish: at once or in stages, and directly, after a review or in an emergency.
+import { h } from '../../lib/dom.js';
+import { field } from '../../lib/parts.js';
+import { accessMode, may } from '../../lib/permissions.js';
+import { emergencyField } from '../config/protection.js';
+import { readAudience } from './audience.js';
+import { stagesForm } from './stages.js';
+
+const WAITS = [['none', 'Do not wait'], ['majority', 'A majority of the nodes'], ['all', 'All nodes']];
+
+/** A disabled fieldset is also exempt from the form's validation. */
+function reveal(fieldset, isShown) {
+  fieldset.hidden = !isShown;
+  fieldset.disabled = !isShown;
+}
+
+/**
+ * @returns { node, action, setPlan(plan), options() }. `action` is the dialog's button, which stays disabled until there is a plan that the
+ *     user may publish: { changes, effect, obstacles }. The options are those of `submit`.
+ */
+export function deliveryForm({ comment: suggestion = '', staged = false }) {
+  const action = h('button.button.primary');
+  const comment = h('input', { maxlength: 1000, placeholder: 'Why are you making this change?', value: suggestion });
+  const atOnce = h('input', { type: 'radio', name: 'delivery', checked: !staged, onchange: update });
+  const inStages = h('input', { type: 'radio', name: 'delivery', checked: staged, onchange: update });
+  const stages = stagesForm();
+  const applied = h('select', WAITS.map(([value, text]) => h('option', { value }, text)));
+  const advanced = h('details', h('summary', 'Advanced'), h('div.pair', field('Wait until the change is applied by', applied)));
+  const isEmergency = h('input', { type: 'checkbox', onchange: update });
+  const reason = emergencyField();
+  const reasonPart = h('fieldset', reason.node);
+  const emergency = h('fieldset.plan', h('label.tick', isEmergency, h('span', 'This is an emergency')), reasonPart);
+  const node = h('div.plan.delivery', field('Comment', comment),
+    h('div.actions', { role: 'radiogroup', 'aria-label': 'Delivery' }, h('label.tick', atOnce, 'All instances at once'), h('label.tick', inStages, 'In stages')),
+    stages.node, advanced, emergency);
+  let plan = null;
+  let counted = null;
+
+  const has = (obstacle) => Boolean(plan?.obstacles.some(({ type }) => type === obstacle));
+  const overrides = () => isEmergency.checked && !emergency.hidden;
+  const needsReview = () => !overrides() && (has('needs-review') || has('frozen'));
+
+  function update() {
+    node.hidden = has('permission-denied');
+    reveal(emergency, plan?.obstacles.length > 0 && plan.changes.every(({ path }) => may('manage', 'config', path)));
+    reveal(reasonPart, overrides());
+    atOnce.disabled = has('needs-rollout') && !overrides();
+    if (atOnce.disabled) inStages.checked = true;
+    reveal(stages.node, inStages.checked);
+    advanced.hidden = inStages.checked || needsReview();
+    // Without access control, nobody could approve a review.
+    action.disabled = !plan || node.hidden || (needsReview() && accessMode() !== 'enforce');
+    if (needsReview() && !action.disabled) action.textContent = 'Request a review';
+    else action.textContent = inStages.checked ? 'Start the roll-out' : 'Publish';
+    if (plan && inStages.checked && counted !== plan) countInstances(plan);
+  }
+
+  async function countInstances(wanted) {
+    counted = wanted;
+    const audience = await readAudience(wanted.changes, wanted.effect);
+    if (counted === wanted) stages.setAudience(audience);
+  }
+
+  return {
+    node,
+    action,
+    setPlan(next) { plan = next; update(); },
+    options: () => ({
+      fields: { comment: comment.value, ...(inStages.checked && stages.fields()) },
+      applied: applied.value, emergency: overrides() && reason.value(), asReview: needsReview(),
+    }),
+  };
+}

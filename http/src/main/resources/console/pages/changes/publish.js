@@ -1,0 +1,41 @@
+// Publishes entries that were edited by path, as JSON texts.
+import { h } from '../../lib/dom.js';
+import { parseJson } from '../../lib/json.js';
+import { pathsText } from '../config/cells.js';
+import { diffWithoutSecrets, sealsMore } from '../config/sealed.js';
+import { readEntry } from '../config/stored.js';
+import { confirmChange } from './confirm.js';
+
+/** The edits that the user has collected for one release, by path. */
+export const basket = new Map();
+
+/** @returns undefined for no text. @throws Error */
+export function parseValue(text) {
+  return text ? parseJson(text.trim(), (key) => { throw new Error(`The key ${key} occurs twice in the value.`); }) : undefined;
+}
+
+/** A table cell is too small for a value of several lines. The old text is left out if it may contain what is now being sealed. */
+function lineDiff(path, before, after) {
+  return before.includes('\n') && after && !sealsMore(before, after) && h('div.plan', h('code', path), diffWithoutSecrets(before, after));
+}
+
+/**
+ * @param edits [{ path, text, before }], where a null text deletes the path, and `before` is the entry that the user started from, if any
+ * @param options of `confirmChange`
+ * @returns as `confirmChange`. @throws Problem
+ */
+export async function publish(edits, options = {}) {
+  const now = await Promise.all(edits.map(({ path }) => readEntry(path)));
+  const overtaken = edits.filter(({ before }, index) => before && before.revision !== now[index].revision).map(({ path }) => path);
+  const condition = now[0].revision ? { 'If-Match': `"${now[0].revision}"` } : { 'If-None-Match': '*' };
+  const done = await confirmChange({
+    title: edits.length > 1 ? `Publish ${edits.length} values` : `${edits[0].text === null ? 'Delete' : 'Publish'} ${edits[0].path}`,
+    changes: edits.map(({ path, text }, index) => ({ path, before: now[index].revision ? parseJson(now[index].text) : undefined, after: parseValue(text) })),
+    headers: edits.length > 1 ? {} : condition,
+    warnings: overtaken.length ? [`Somebody changed ${pathsText(overtaken)} while you were editing. “Before” shows their version.`] : [],
+    details: edits.map(({ path, text }, index) => lineDiff(path, now[index].text, text)),
+    ...options,
+  });
+  if (done) edits.forEach(({ path }) => basket.delete(path));
+  return done;
+}
