@@ -15,16 +15,16 @@ import picocli.CommandLine.Parameters;
 final class ConfigAckCommands {
     private ConfigAckCommands() {}
 
-    @Command(name = "acks", description = "Prints which revision each client says it runs below a prefix, a line each.")
+    @Command(name = "acks", description = "Lists the revision that each client last reported.")
     static final class List extends AskingCommand {
         @Option(
                 names = "--client",
                 converter = OneLine.class,
                 paramLabel = "<name>",
-                description = "Only what this one said.")
+                description = "List only the reports of this client.")
         String client = "";
 
-        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "List only the reports for this prefix. Default: all reports.")
         String prefix = "";
 
         @Override
@@ -56,14 +56,13 @@ final class ConfigAckCommands {
 
     @Command(
             name = "ack",
-            description = "Says for a client which revision it runs of a path, or of all below one that ends with /, or"
-                    + " that it refused it.")
+            description = "Reports that a client has applied or rejected a revision.")
     static final class Report extends AskingCommand {
         @Option(
                 names = "--rejected",
                 converter = FreeText.class,
                 paramLabel = "<reason>",
-                description = "It does not run it, and why.")
+                description = "Report a rejection, with this reason.")
         String rejected = "";
 
         @Parameters(index = "0", paramLabel = "<client>")

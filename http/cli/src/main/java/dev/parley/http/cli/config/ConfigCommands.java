@@ -62,18 +62,18 @@ public final class ConfigCommands {
         return path.isEmpty() || path.endsWith("/") ? "prefix" : "path";
     }
 
-    @Command(name = "watch", description = "Prints each change below a prefix as one line of JSON, as it happens.")
+    @Command(name = "watch", description = "Prints changes as they happen. Each change is one line of JSON.")
     static final class Watch extends AskingCommand {
-        @Option(names = "--from", paramLabel = "<revision>", description = "Begins there; from now on without it.")
+        @Option(names = "--from", paramLabel = "<revision>", description = "Start at this revision. Default: the next change.")
         long from;
 
-        @Option(names = "--count", paramLabel = "<count>", description = "Ends after so many changes.")
+        @Option(names = "--count", paramLabel = "<count>", description = "Exit after this many changes.")
         long count = Long.MAX_VALUE;
 
         @Mixin
         SeenBy seenBy = new SeenBy();
 
-        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Watch only the paths with this prefix. Default: all paths.")
         String prefix = "";
 
         @Override
@@ -97,7 +97,7 @@ public final class ConfigCommands {
         @Option(names = "--limit", paramLabel = "<count>", description = "At most so many.")
         int limit = 100;
 
-        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Watch only the paths with this prefix. Default: all paths.")
         String prefix = "";
 
         @Override

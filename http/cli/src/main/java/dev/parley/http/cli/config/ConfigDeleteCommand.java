@@ -19,16 +19,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = {"del", "rm", "remove"},
-        description = "Deletes an entry and prints how many entries were deleted.")
+        description = "Deletes an entry, or all entries with a prefix. Prints the number of deleted entries. To" + " delete an application with its users and roles, use parley app delete.")
 public final class ConfigDeleteCommand extends AskingCommand {
-    @Option(names = "--prefix", description = "Deletes every entry whose path begins with <path>, in one release.")
+    @Option(names = "--prefix", description = "Delete every entry whose path begins with <path>, in one release.")
     boolean isPrefix;
 
     @Option(
             names = "--comment",
             converter = FreeText.class,
             paramLabel = "<text>",
-            description = "Kept in the history.")
+            description = "Record this reason in the history.")
     String comment = "";
 
     @Mixin
@@ -63,8 +63,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
             int below = read(folder).json().size();
             if (below > 0) {
                 terminal.err()
-                        .println("nothing is stored at " + path + " itself; to delete the " + below
-                                + " below it: parley config delete --prefix " + folder);
+                        .println("nothing is stored at " + path + " itself; to delete the entries below it (" + below + "), run: parley config delete --prefix " + folder);
             }
         } catch (CommandFailure unreadable) {
             // The deletion has succeeded. A caller who may not read the folder only misses the hint.

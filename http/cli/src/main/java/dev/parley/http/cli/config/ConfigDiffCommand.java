@@ -20,26 +20,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description =
-                "Prints what differs between two revisions, two prefixes or, with --app, two profiles. Each difference is one line of JSON.")
+                "Compares two revisions, prefixes or profiles. Each difference is printed as one line" + " of JSON.")
 public final class ConfigDiffCommand extends AskingCommand {
     @Option(
             names = "--prefix",
             paramLabel = "<prefix>",
-            description = "Compares revisions only for paths that begin with it.")
+            description = "When comparing revisions, include only the paths with this prefix.")
     String prefix = "";
 
     @Option(
             names = "--app",
             converter = OneLine.class,
             paramLabel = "<application>",
-            description = "Compares what this application gets with the profiles <from> and with the profiles <to>.")
+            description = "Compare the values that this application gets in the profiles <from> and <to>.")
     String application = "";
 
     @Parameters(
             index = "0",
             converter = OneLine.class,
             paramLabel = "<from>",
-            description = "A revision, a prefix or profiles.")
+            description = "The first revision or prefix, or with --app, the first list of profiles.")
     String from = "";
 
     @Parameters(
@@ -47,7 +47,7 @@ public final class ConfigDiffCommand extends AskingCommand {
             arity = "0..1",
             converter = OneLine.class,
             paramLabel = "<to>",
-            description = "The same kind as <from>. For revisions, the default is the newest.")
+            description = "The revision, prefix or profiles to compare with. Default for revisions: the current revision.")
     String to = "";
 
     @Override

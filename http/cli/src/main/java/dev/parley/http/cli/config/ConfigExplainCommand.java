@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "explain",
         description =
-                "Prints each value that an application gets, the entry that it comes from, and the entries that it hides.")
+                "Shows where each value of an application comes from. Also lists the entries that each" + " value overrides.")
 public final class ConfigExplainCommand extends AskingCommand {
     /** A longer value is printed whole, but does not widen the column for the others. */
     private static final int VALUE_COLUMN_MAX = 40;

@@ -16,51 +16,51 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description =
-                "Prints the JSON value of a path. With --as it prints all entries that begin with the path, and with --app the merged configuration of an application.")
+                "Prints a value, a prefix or an application's configuration. Give a path for one JSON" + " value, a prefix with --as for all of its entries, or --app for an application's" + " merged layers.")
 public final class ConfigGetCommand extends AskingCommand {
     @Option(
             names = "--as",
             converter = OneLine.class,
             paramLabel = "<form>",
-            description = "flat, tree or json, yaml, properties, env; with --app also layers.")
+            description = "Print the entries in this format: flat, tree (or json), yaml, properties or env. With" + " --app, the format layers prints each layer separately.")
     String as = "";
 
-    @Option(names = "--relative", description = "Leaves the prefix out of the names, as a program expects them.")
+    @Option(names = "--relative", description = "Omit the prefix from the printed names.")
     boolean relative;
 
     @Option(
             names = "--app",
             converter = OneLine.class,
             paramLabel = "<application>",
-            description = "Reads the layers of this application. Secrets stay sealed.")
+            description = "Print the merged configuration of this application. Secrets stay sealed.")
     String application = "";
 
     @Mixin
     ProfileOption profiles = new ProfileOption();
 
-    @Option(names = "--stale", description = "What this one node has, without asking the others.")
+    @Option(names = "--stale", description = "Read the node's local copy, which may be out of date.")
     boolean stale;
 
     @Mixin
     SeenBy seenBy = new SeenBy();
 
-    @Parameters(arity = "0..1", paramLabel = "<path>", description = "With --as a prefix; without it: everything.")
+    @Parameters(arity = "0..1", paramLabel = "<path>", description = "The path of an entry. With --as, a prefix, which defaults to the whole configuration.")
     String path = "";
 
     @Override
     public void run() {
         if (!application.isEmpty()) {
-            require(path.isEmpty(), "--app reads whole layers, so it takes no path");
+            require(path.isEmpty(), "--app prints a whole application, so it cannot be combined with a path");
             printText(
                     get(profiles.target(application, requestedForm()) + query()).text());
             return;
         }
-        require(profiles.profiles().isEmpty(), "--profile needs --app");
+        require(profiles.profiles().isEmpty(), "--profile requires --app");
         if (!as.isEmpty() || relative) {
             printText(readPrefix(requestedForm(), path).text());
             return;
         }
-        require(!path.isEmpty(), "a path is missing, or --as");
+        require(!path.isEmpty(), "give the path of an entry, or use --as or --app to print several entries");
         NodeAnswer entry = readEntry();
         if (form.isTable()) {
             print(Endpoint.JSON.createObjectNode().put("path", path).set("value", entry.json()), entry.text());
@@ -104,8 +104,7 @@ public final class ConfigGetCommand extends AskingCommand {
                     failure.status() == 404 ? readPrefix("flat", below).json().size() : 0;
             throw entries == 0
                     ? failure
-                    : failure.withMessage("nothing is stored at " + path + " itself; for the " + entries
-                            + " below it: parley config get " + below + " --as tree");
+                    : failure.withMessage("nothing is stored at " + path + " itself; to print the entries below it (" + entries + "), run: parley config get " + below + " --as tree");
         }
     }
 

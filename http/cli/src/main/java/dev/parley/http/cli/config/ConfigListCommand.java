@@ -15,9 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "Lists the paths of all entries, one a line, in order; with --output, also their values.")
+        description = "Lists the paths of the entries. With --output, the values are printed too.")
 final class ConfigListCommand extends AskingCommand {
-    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "List only the paths with this prefix. Default: all paths.")
     String prefix = "";
 
     @Override

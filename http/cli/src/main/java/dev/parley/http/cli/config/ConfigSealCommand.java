@@ -10,12 +10,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "seal",
         description =
-                "Seals the secret on standard input for one layer and prints the sealed text, which you can put into a configuration file. Nothing is stored.")
+                "Encrypts a secret for use in a configuration file. Reads the secret from standard" + " input, seals it for one layer, and prints the sealed text. Nothing is stored.")
 public final class ConfigSealCommand extends AskingCommand {
     @Parameters(
             converter = OneLine.class,
             paramLabel = "<layer>",
-            description = "An application and a profile, such as orders/prod/.")
+            description = "The layer that will hold the secret, such as orders/prod/.")
     String layer = "";
 
     @Override

@@ -25,20 +25,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code parley config secrets}: shows which secrets need which key, and moves them to the current key. */
-@Command(name = "secrets", description = "Lists the stored secrets with the keys that they need. No secret is shown.")
+@Command(name = "secrets", description = "Lists the stored secrets and their encryption keys. To print a secret itself, use parley config get" + " --secret.")
 public final class ConfigSecretsCommand extends AskingCommand {
     /** A node that lacks the new key votes against the change, so a unanimous vote keeps the secret usable. */
     private static final String UNANIMOUS = "?quorum=all";
 
     @Option(
             names = "--reseal",
-            description = "First seals them again with the current key, which is the first in the node's key file.")
+            description = "Seal the secrets again with the current key, which is the first key in the node's key file.")
     boolean reseals;
 
     @Mixin
     ChangeOptions change = new ChangeOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Without it: everything.")
+    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Include only the secrets with this prefix. Default: all secrets.")
     String prefix = "";
 
     @Override
@@ -52,7 +52,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
         if (!failures.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "some secrets were not resealed, so keep their keys\n  " + String.join("\n  ", failures));
+                    "some secrets were not resealed, so do not remove their encryption keys yet\n  " + String.join("\n  ", failures));
         }
     }
 
@@ -103,7 +103,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
     /** Reseals all entries in one change, because the first of several reviews of a layer would outdate the others. */
     private void resealTogether() {
         if (!reseals) {
-            throw new CommandFailure(ExitCode.USAGE, "--review and --stage need --reseal");
+            throw new CommandFailure(ExitCode.USAGE, "--review and --stage require --reseal");
         }
         ObjectNode release = Endpoint.JSON.createObjectNode();
         long revision = Long.parseLong(get("/v1/config-secrets?prefix=" + Endpoint.encode(prefix))
@@ -140,11 +140,11 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     private Optional<Bytes> resealed(JsonNode secret) {
         if (secret.path("staged").asBoolean()) {
-            throw new CommandFailure(ExitCode.FAILED, "the value belongs to a roll-out; finish or abort that first");
+            throw new CommandFailure(ExitCode.FAILED, "the value is being rolled out; finish or abort the roll-out first");
         }
         String path = secret.path("path").asText();
         String layer = SealedText.layerOf(path)
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "the entry is in no layer"));
+                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "the entry cannot hold a secret, because it is not below <application>/<profile>/"));
         String entry = path.substring(layer.length());
         JsonNode entries = Sealing.entries(this, layer);
         if (!entries.has(entry)) {

@@ -24,29 +24,29 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         aliases = "put",
-        description = "Proposes a JSON value and prints the revision at which it was committed.")
+        description = "Sets an entry to a JSON value, a string or a secret. Prints the revision of the change.")
 public final class ConfigSetCommand extends AskingCommand {
     @Option(
             names = "--quorum",
             converter = OneLine.class,
             paramLabel = "<votes>",
-            description = "majority, all or a number.")
+            description = "How many nodes must accept the change: majority, all or a number. Default: majority.")
     String quorum = "majority";
 
     @Option(
             names = "--applied",
             converter = OneLine.class,
             paramLabel = "<members>",
-            description = "none, majority or all.")
+            description = "Wait until this many nodes have applied the change: none, majority or all. Default: none.")
     String applied = "none";
 
-    @Option(names = "--string", description = "Takes the value as plain text, so that it needs no JSON quotes.")
+    @Option(names = "--string", description = "Store the value as a string, so that it needs no JSON quotes.")
     boolean isString;
 
     @Option(
             names = "--secret",
             description =
-                    "Reads a secret from standard input and stores it sealed. The path must be in a layer, <application>/<profile>/.")
+                    "Read a secret from standard input and store it sealed (encrypted). The path must" + " be below <application>/<profile>/.")
     boolean isSecret;
 
     @Mixin
@@ -58,20 +58,20 @@ public final class ConfigSetCommand extends AskingCommand {
     @Mixin
     IfRevision ifRevision = new IfRevision();
 
-    @Option(names = "--author", converter = OneLine.class, paramLabel = "<name>", description = "Kept in the history.")
+    @Option(names = "--author", converter = OneLine.class, paramLabel = "<name>", description = "Record this reason in the history.")
     String author = "";
 
     @Option(
             names = "--comment",
             converter = FreeText.class,
             paramLabel = "<text>",
-            description = "Kept in the history.")
+            description = "Record this reason in the history.")
     String comment = "";
 
     @Parameters(index = "0", paramLabel = "<path>")
     String path = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "Without it: standard input.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "The new value. Default: read it from standard input.")
     String json = "";
 
     @Override
@@ -89,8 +89,7 @@ public final class ConfigSetCommand extends AskingCommand {
             change.printResult(this, change.isDeferred() ? defer(value, headers) : put(value, headers));
         } catch (CommandFailure failure) {
             throw failure.status() == 400 && isPlainText(value)
-                    ? failure.withMessage("the value must be JSON, in which a text has quotes: '\"" + text(value)
-                            + "\"'; nothing was changed")
+                    ? failure.withMessage("the value must be JSON; to store a string, add --string or write '\"" + text(value) + "\"'; nothing was changed")
                     : failure;
         }
         if (isSecret && !form.isJson()) {
@@ -131,7 +130,7 @@ public final class ConfigSetCommand extends AskingCommand {
         if (isSecret) {
             if (hasArgument) {
                 throw usageError(
-                        "--secret reads standard input, because other users can see the arguments of a command");
+                        "with --secret, pass the value on standard input, because other users can see" + " the arguments of a command");
             }
             NodeAnswer sealing =
                     Sealing.seal(this, terminal, SealedText.layerOf(path).orElse(""));

@@ -16,14 +16,14 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config instances}. */
 @Command(
         name = "instances",
-        description = "Prints the instances of an application, a line each: current, behind, canary, rejected or gone.")
+        description = "Lists an application's instances and their states. An instance is current, behind (it runs an" + " old configuration), canary, rejected or gone.")
 public final class InstancesCommand extends AskingCommand {
     @Option(
             names = {"--profile", "--profiles"},
             converter = OneLine.class,
             split = ",",
             paramLabel = "<profile>",
-            description = "Only the instances that have all of these profiles.")
+            description = "List only the instances that have all of these profiles.")
     List<String> profiles = new ArrayList<>();
 
     @Parameters(paramLabel = "<application>")
@@ -39,8 +39,7 @@ public final class InstancesCommand extends AskingCommand {
         JsonNode page = get(target).json();
         if (page.path("items").isEmpty()) {
             terminal.err()
-                    .println("no node has seen such an instance of " + application
-                            + "; check the application's name and the profile");
+                    .println("found no instances of " + application + "; check the application's name and the profile");
         }
         while (true) {
             print(page.path("items"), listing);

@@ -36,13 +36,13 @@ public final class SchemaCommands {
             aliases = "put",
             description = "Attaches a JSON Schema to all paths that begin with a prefix, and prints the revision.")
     static final class Attach extends AskingCommand {
-        @Option(names = "--force", description = "Attaches the schema even if existing values violate it.")
+        @Option(names = "--force", description = "Attach the schema even if existing values violate it.")
         boolean force;
 
         @Parameters(index = "0", paramLabel = "<prefix>")
         String prefix = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "<schema>", description = "Default: standard input.")
+        @Parameters(index = "1", arity = "0..1", paramLabel = "<schema>", description = "The JSON Schema. Default: read it from standard input.")
         String schema = "";
 
         @Mixin

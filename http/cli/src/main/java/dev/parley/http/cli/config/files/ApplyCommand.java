@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code parley config apply}. */
 @Command(
         name = "apply",
-        description = "Stores configuration files as one release and prints its revision; with --stage, starts one"
-                + " roll-out and prints its id.")
+        description = "Publishes configuration files as one release. Prints the revision of the release, or the id of" + " the roll-out or review.")
 public final class ApplyCommand extends FilesCommand {
     @Mixin
     ChangeOptions change = new ChangeOptions();
@@ -21,14 +20,14 @@ public final class ApplyCommand extends FilesCommand {
     @Option(
             names = "--if-revision",
             paramLabel = "<revision>",
-            description = "Only if the layers have not changed since this revision, which plan printed.")
+            description = "Fail if the layers have changed since this revision, such as the revision that plan printed.")
     Optional<Long> ifRevision = Optional.empty();
 
     @Option(
             names = "--comment",
             converter = FreeText.class,
             paramLabel = "<text>",
-            description = "Kept in the history.")
+            description = "Record this reason in the history. Default: \"${DEFAULT-VALUE}\".")
     String comment = "";
 
     @Override
@@ -37,7 +36,7 @@ public final class ApplyCommand extends FilesCommand {
         FilePlan plan = plan();
         long since = ifRevision.orElse(plan.revision());
         if (since > plan.revision()) {
-            throw usage("--if-revision " + since + " is above the newest revision, " + plan.revision());
+            throw usage("--if-revision " + since + " is later than the current revision, " + plan.revision());
         }
         PlanReport.leftovers(plan).forEach(this::note);
         if (!plan.hasChanges()) {

@@ -86,7 +86,7 @@ final class FileFinder {
         // With "--folders profile config/prod", the files for production would otherwise become those of every profile.
         if (search(directory, "", levels, scope) == 0 && !levels.isEmpty()) {
             throw new ConfigException(
-                    directory + " has no folder to read; with --folders, name the directory that contains the folders");
+                    directory + " has no subdirectory to read; with --folders, name the directory that contains the" + " subdirectories");
         }
     }
 

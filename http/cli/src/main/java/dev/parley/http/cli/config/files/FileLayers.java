@@ -82,7 +82,7 @@ public final class FileLayers {
                 && !layer.isEmpty()
                 && layer.values().keySet().stream().allMatch(path -> path.startsWith(prefix))) {
             diagnostics.warn(
-                    "its keys repeat the prefix " + prefix + "; export with --relative, or apply it with --to /");
+                    "the file's keys repeat the prefix " + prefix + "; export with --relative, or apply it with --to /");
         }
         warnOfSharedName(layer, warnings);
         return layer;
@@ -119,7 +119,7 @@ public final class FileLayers {
                                 + ", and no rule says which one wins; "
                                 + (other.directory().equals(each.file().directory())
                                         ? "merge them, or skip one with --exclude"
-                                        : "if their folders stand for profiles or applications, name the directory above with --folders profile or --folders app"));
+                                        : "if their directories are named after profiles or applications," + " pass the parent directory with --folders profile or --folders" + " app"));
             }
         }
     }
@@ -151,12 +151,11 @@ public final class FileLayers {
         String application = assigned.application();
         if (file.scope().application().isEmpty()
                 && (UNLIKELY_APPLICATION.matcher(application).matches() || profiles.contains(application))) {
-            warnings.accept(file.name() + " is read as the application " + application + "; --app names another");
+            warnings.accept(file.name() + " is read as the application " + application + "; to choose another application, add --app");
         }
         String folder = String.valueOf(file.directory().getFileName());
         if (!assigned.isProfileFile() && file.scope().profile().isEmpty() && profiles.contains(folder)) {
-            warnings.accept(file.name() + " applies to every profile; if it is meant for " + folder
-                    + " only, name the directory above with --folders profile");
+            warnings.accept(file.name() + " applies to every profile; if it is meant for " + folder + " only, pass the parent directory with --folders profile");
         }
     }
 

@@ -31,50 +31,49 @@ final class FileOptions {
             split = ",",
             converter = OneLine.class,
             paramLabel = "<profile>",
-            description = "The profiles that file names may end in, with commas: prod makes orders-prod.yml and"
-                    + " orders.prod.json a profile of orders.")
+            description = "Recognize these comma-separated profiles at the end of file names. With prod," + " orders-prod.yml holds the prod values of orders.")
     List<String> profiles = new ArrayList<>();
 
     @Option(
             names = "--to",
             converter = OneLine.class,
             paramLabel = "<prefix>",
-            description = "Puts one file below this prefix instead of into a layer; / is the root.")
+            description = "Store a single file below this prefix instead of in a layer. Use / for the root.")
     Optional<String> to = Optional.empty();
 
-    @Option(names = "--prune", description = "Deletes the entries that the files lack, except sealed ones.")
+    @Option(names = "--prune", description = "Delete the entries of the files' layers that are not in the files. Secrets are kept.")
     boolean prune;
 
     @Option(
             names = "--prune-layers",
             description =
-                    "Deletes the layers of these applications and profiles that no file fills, except sealed entries.")
+                    "Delete the layers that no longer have a file, within the applications and profiles" + " being applied. Secrets are kept.")
     boolean pruneLayers;
 
     @Option(
             names = "--app",
             converter = OneLine.class,
             paramLabel = "<application>",
-            description = "The application of files such as .env, appsettings.json, values.yaml and application.yml.")
+            description = "Assign files with generic names, such as .env, appsettings.json, values.yaml and" + " application.yml, to this application.")
     Optional<String> application = Optional.empty();
 
     @Option(
             names = "--folders",
             converter = OneLine.class,
             paramLabel = "<layout>",
-            description = "Reads subfolders too, whose names stand for: app, profile, app/profile or profile/app.")
+            description = "Also read subdirectories, and interpret their names by this layout: app, profile," + " app/profile or profile/app.")
     Optional<String> folders = Optional.empty();
 
     @Option(
             names = "--format",
             converter = OneLine.class,
             paramLabel = "<format>",
-            description = "The format of a pipe or of the named files: yaml, properties, env, json or toml.")
+            description = "Read standard input or the named files in this format: yaml, properties, env, json or toml.")
     Optional<String> format = Optional.empty();
 
     @Option(
             names = "--skip-documents",
-            description = "Leaves out the documents whose condition no layer can express, such as !prod.")
+            description = "Skip Spring documents with an unsupported profile expression, such as !prod, instead of failing.")
     boolean skipDocuments;
 
     @Option(
@@ -82,18 +81,18 @@ final class FileOptions {
             converter = OneLine.class,
             paramLabel = "<glob>",
             description =
-                    "Skips the files and folders of a directory whose name or relative path matches. May be repeated.")
+                    "Skip the files and subdirectories whose name or relative path matches this" + " pattern. May be repeated.")
     List<String> excludes = new ArrayList<>();
 
     @Option(
             names = "--expand",
-            description = "Replaces references in an env file with the values that earlier lines of that file set.")
+            description = "Expand variable references in an env file, using the earlier lines of that file.")
     boolean expand;
 
     @Parameters(
             arity = "1..*",
             paramLabel = "<file>",
-            description = "YAML, properties, env, JSON or TOML files, or a directory of them; - is standard input.")
+            description = "YAML, properties, env, JSON or TOML files, or a directory that contains them. Use - for" + " standard input.")
     List<Path> arguments = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)
@@ -138,18 +137,14 @@ final class FileOptions {
                 && application.isEmpty()
                 && format.isPresent()
                 && FileFormat.of(name).isEmpty()) {
-            throw usage(argument + " names no layer; add --app or --to");
+            throw usage(argument + " has no file name from which to derive a layer; add --app or --to");
         } else {
             finder.addNamed(argument, format.map(this::formatNamed), scope);
         }
     }
 
     ConfigException nothingFound() {
-        return new ConfigException("found no file with entries in "
-                + arguments.stream().map(Path::toString).collect(Collectors.joining(", "))
-                + "; files must end in " + FileFormat.extensions()
-                + " unless --format is given, .env files need --app or"
-                + " --to, and subfolders need --folders");
+        return new ConfigException("found no file with entries in " + arguments.stream().map(Path::toString).collect(Collectors.joining(", ")) + "; files must end in " + FileFormat.extensions() + " unless --format is given, .env files need --app or --to, and subdirectories need --folders");
     }
 
     /** Only a directory shows that a file is absent. A command that names files may simply have left the others out. */
@@ -167,7 +162,7 @@ final class FileOptions {
             case "app/profile" -> List.of(Level.APPLICATION, Level.PROFILE);
             case "profile/app" -> List.of(Level.PROFILE, Level.APPLICATION);
             default ->
-                throw usage("--folders must be app, profile, app/profile or profile/app, was '" + folders.get() + "'");
+                throw usage("--folders must be app, profile, app/profile or profile/app, but was '" + folders.get() + "'");
         };
     }
 
@@ -175,33 +170,33 @@ final class FileOptions {
         try {
             return FileSystems.getDefault().getPathMatcher("glob:" + pattern.replaceFirst("/$", ""));
         } catch (IllegalArgumentException malformed) {
-            throw usage("--exclude must be a glob such as '*.json', was '" + pattern + "'");
+            throw usage("--exclude must be a glob such as '*.json', but was '" + pattern + "'");
         }
     }
 
     /** sops calls the env format dotenv. */
     private FileFormat formatNamed(String name) {
         return FileFormat.ofExtension(name.equals("dotenv") ? ".env" : "." + name)
-                .orElseThrow(() -> usage("--format must be yaml, properties, env, json or toml, was '" + name + "'"));
+                .orElseThrow(() -> usage("--format must be yaml, properties, env, json or toml, but was '" + name + "'"));
     }
 
     private void check() {
         for (String profile : profiles) {
             if (!LayerNames.isProfile(profile)) {
-                throw usage("a profile must be " + LayerNames.RULE + ", was '" + profile + "'");
+                throw usage("a profile must be " + LayerNames.RULE + ", but was '" + profile + "'");
             }
         }
         if (application.isPresent() && !LayerNames.isApplication(application.get())) {
-            throw usage("--app must be " + LayerNames.RULE + ", was '" + application.get() + "'");
+            throw usage("--app must be " + LayerNames.RULE + ", but was '" + application.get() + "'");
         }
         if (levels().contains(Level.APPLICATION) && application.isPresent()) {
-            throw usage("--app and --folders " + folders.orElseThrow() + " exclude each other");
+            throw usage("--app cannot be combined with --folders " + folders.orElseThrow());
         }
         if ((folders.isPresent() || !excludes.isEmpty()) && !namesOnlyDirectories()) {
             throw usage("with --folders or --exclude, every argument must be a directory");
         }
         if (format.isPresent() && arguments.stream().anyMatch(Files::isDirectory)) {
-            throw usage("--format takes files or pipes, not a directory");
+            throw usage("--format applies to files and pipes, and cannot be used with a directory");
         }
         // "--app shop --profile prod -" reads as if the pipe went to prod, but its values would reach every profile.
         if (to.isEmpty()
@@ -219,17 +214,17 @@ final class FileOptions {
 
     private void checkSinglePrefix() {
         if (!profiles.isEmpty()) {
-            throw usage("--to and --profiles exclude each other");
+            throw usage("--to cannot be combined with --profiles");
         }
         if (application.isPresent() || pruneLayers) {
-            throw usage("--to excludes --app and --prune-layers");
+            throw usage("--to cannot be combined with --app or --prune-layers");
         }
         if (arguments.size() > 1 || Files.isDirectory(arguments.getFirst())) {
             throw usage("--to takes exactly one file");
         }
         // An unset shell variable in --to "$PREFIX/" must not delete the whole configuration.
         if (prune && prefix().isEmpty()) {
-            throw usage("--prune needs a prefix in --to other than the root");
+            throw usage("--prune cannot be combined with --to /, because it could delete the whole configuration");
         }
     }
 

@@ -85,14 +85,13 @@ public record FileScope(Optional<String> application, Optional<String> profile) 
         Stem parts = split(stem, profiles);
         String name = application.orElse(parts.base());
         if (!LayerNames.isApplication(name)) {
-            throw new ConfigException(file + ": the file name must begin with an application of " + LayerNames.RULE
-                    + "; name the application with --app, or a prefix with --to");
+            throw new ConfigException(file + ": the file name must begin with an application's name (" + LayerNames.RULE + "); name the application with --app, or a prefix with --to");
         }
         String ofFolder = profile.orElse(LayerNames.BASE);
         String ofName = parts.profile().orElse(ofFolder);
         if (!ofFolder.equals(LayerNames.BASE) && !ofFolder.equals(ofName)) {
             throw new ConfigException(
-                    file + ": the folder names the profile " + ofFolder + ", but the file names " + ofName);
+                    file + ": the directory is for the profile " + ofFolder + ", but the file name is for " + ofName);
         }
         return LayerNames.prefix(name, ofName);
     }

@@ -97,8 +97,7 @@ abstract class FilesCommand extends AskingCommand {
                 .toList();
         orphans.addAll(prefixes);
         if (!prefixes.isEmpty()) {
-            note("these applications are stored, but no file fills them: " + String.join(", ", prefixes)
-                    + "; parley config delete --prefix deletes one");
+            note("these applications are stored, but have no files: " + String.join(", ", prefixes) + "; to delete one, use parley app delete");
         }
     }
 
@@ -150,7 +149,7 @@ abstract class FilesCommand extends AskingCommand {
             if (options.pruneLayers || revision.isEmpty() || failure.status() / 100 != 4) {
                 throw failure;
             }
-            warn("layers that no file fills cannot be listed: " + failure.getMessage());
+            warn("cannot check for stored layers that have no file: " + failure.getMessage());
             return List.of();
         }
     }
@@ -199,7 +198,7 @@ abstract class FilesCommand extends AskingCommand {
                                 + " can be applied once all nodes are upgraded; nothing was changed");
             }
             send(RELEASES + "?dry_run=true", release, plan);
-            warn("this node runs a former release, which cannot check the effect on applications");
+            warn("this node runs an older version of Parley, which cannot check the effect on applications");
         }
     }
 

@@ -6,9 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code parley config plan}. It needs only the permission to read, so a pull request can run it without a write token. */
-@Command(name = "plan", description = "Prints what apply would change, and has a node check those changes.")
+@Command(name = "plan", description = "Shows what applying configuration files would change. A node validates the changes, but nothing is stored.")
 public final class PlanCommand extends FilesCommand {
-    @Option(names = "--exit-code", description = "Exits with 1 if something differs.")
+    @Option(names = "--exit-code", description = "Exit with 1 if the files differ from the stored configuration.")
     boolean failOnDifference;
 
     @Override

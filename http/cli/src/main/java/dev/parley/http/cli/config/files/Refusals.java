@@ -23,8 +23,7 @@ final class Refusals {
         if (isFromFormerRelease(failure)) {
             return new CommandFailure(
                     ExitCode.UNAVAILABLE,
-                    "this node runs a former release, or an upgrade is under way; plan and apply work once all nodes"
-                            + " are upgraded, and nothing was changed");
+                    "this node runs an older version of Parley, or an upgrade is under way; plan and" + " apply work once all nodes are upgraded, and nothing was changed");
         }
         return failure.status() == 422 ? withFiles(failure, plan) : failure;
     }

@@ -124,7 +124,7 @@ final class SpringDocuments {
         }
         if (!document.valuesOf(ON_PLATFORM).isEmpty()) {
             diagnostics(document.file())
-                    .warn("a document with " + ON_PLATFORM + " is left out, because layers know no platforms");
+                    .warn("a document with " + ON_PLATFORM + " is left out, because a layer cannot depend on the cloud platform");
             return Optional.empty();
         }
         boolean isLegacy = !document.listOf(LEGACY_PROFILES).stream().allMatch(String::isEmpty);
@@ -149,7 +149,7 @@ final class SpringDocuments {
             String profile = PARENTHESES.trimFrom(alternative);
             if (!LayerNames.isProfile(profile)) {
                 return unsupported(
-                        document, "a profile in " + key + " must be " + LayerNames.RULE + ", was '" + shown + "'");
+                        document, "a profile in " + key + " must be " + LayerNames.RULE + ", but was '" + shown + "'");
             }
             active.add(profile);
         }

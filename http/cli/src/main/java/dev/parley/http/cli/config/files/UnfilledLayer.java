@@ -42,8 +42,7 @@ record UnfilledLayer(String prefix, boolean isCovered) {
     }
 
     String note() {
-        return prefix + " is stored, but no file fills it; "
-                + (isCovered
+        return prefix + " is stored, but has no file; " + (isCovered
                         ? "--prune-layers deletes it"
                         : "--prune-layers deletes it only if the files name its application and --profiles lists its profile");
     }

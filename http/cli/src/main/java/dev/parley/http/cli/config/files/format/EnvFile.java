@@ -96,7 +96,7 @@ final class EnvFile {
         Matcher reference = REFERENCE.matcher(source).region(index, source.length());
         if (!reference.lookingAt() || !variables.has(reference.group(1)) && reference.group(2) == null) {
             throw diagnostics.error(
-                    line, "a reference must be ${NAME:-default}, or ${NAME} with a name that an earlier line sets");
+                    line, "a reference must have the form ${NAME:-default}, or ${NAME} if an earlier line sets NAME");
         }
         String found = variables.path(reference.group(1)).asText();
         expandedChars += found.length();

@@ -29,7 +29,7 @@ public enum FileFormat {
     /** Bounds the memory that a parser needs for a file of many tiny lines or values. */
     static final int ITEMS_MAX = 250_000;
 
-    static final String TOO_MANY = "the file has more than " + ITEMS_MAX + " lines, or keys and values";
+    static final String TOO_MANY = "the file has more than " + ITEMS_MAX + " lines, keys or values";
     static final int DEPTH_MAX = 100;
     static final String TOO_DEEP = "values are nested more than " + DEPTH_MAX + " levels deep";
     static final String NO_MAPPING = "the top level must be a mapping of keys to values";
