@@ -24,7 +24,7 @@ public enum AccessKind {
     SECRET;
 
     /** Whether the names are paths of the configuration, so that a permission can be limited to a profile. */
-    boolean hasProfiles() {
+    public boolean hasProfiles() {
         return this == CONFIG || this == SECRET;
     }
 

@@ -6,6 +6,7 @@ import dev.parley.http.cli.access.IssuerCommands;
 import dev.parley.http.cli.access.LoginCommand;
 import dev.parley.http.cli.access.LogoutCommand;
 import dev.parley.http.cli.access.UserCommands;
+import dev.parley.http.cli.app.AppCommands;
 import dev.parley.http.cli.audit.AuditCommands;
 import dev.parley.http.cli.backup.BackupCommand;
 import dev.parley.http.cli.backup.ExtractCommand;
@@ -138,7 +139,7 @@ public final class CommandTree {
         all.put("logout", () -> new LogoutCommand());
         all.put("access", () -> AccessCommands.access());
         all.put("admin", () -> new UserCommands.Admin());
-        all.put("app", () -> UserCommands.app());
+        all.put("app", () -> AppCommands.line());
         all.put("role", () -> UserCommands.role());
         all.put("user", () -> UserCommands.user());
         all.put("issuer", () -> IssuerCommands.issuer());

@@ -40,10 +40,10 @@ final class CommandTreeTest {
         trian                        | unknown command trian
         kv gte a                     | unknown command gte; did you mean get?
         kv                           | missing subcommand; expected get, put, del, ls, watch, history, txn, export, load, restore or compact
-        config                       | missing subcommand; expected get, list, set, seal, secrets, explain, delete, plan, apply, watch, history, diff, rollback, instances, acks, ack, rollout, schema, review, protect, unprotect, protections, freeze, unfreeze or freezes
+        config                       | missing subcommand; expected plan, apply, export, get, list, explain, diff, watch, set, delete, promote, history, undo, rollback, seal, secrets, instances, acks, ack, rollout, schema, review, protect, unprotect, protections, freeze, unfreeze or freezes
         config rollout               | missing subcommand; expected start, list, show, watch, pause, continue, finish or abort
         config rollout start a 1 --stage 5% | --stage must have the form instances:duration, such as 5%:10m or zone=a:30m, but was 5%
-        config get                   | a path is missing, or --as
+        config get                   | give the path of an entry, or use --as or --app to print several entries
         bench --clinets 3            | unknown flag --clinets; did you mean --clients?
         bench --clinets=3            | unknown flag --clinets; did you mean --clients?
         node --prot 7071             | unknown flag --prot; did you mean --port?

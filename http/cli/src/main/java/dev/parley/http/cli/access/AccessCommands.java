@@ -51,7 +51,7 @@ public final class AccessCommands {
         }
 
         @Override
-        public final NodeAnswer put(String path, ObjectNode body) {
+        public final NodeAnswer put(String path, JsonNode body) {
             return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), proof());
         }
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * application with the longer name, and are cut out of the other one's role.
  */
 public record ApplicationRole(String name, List<Permission> permissions) {
-    private static final String PREFIX = "app-";
+    public static final String PREFIX = "app-";
     private static final List<AccessKind> KINDS_WITH_PATHS = List.of(AccessKind.KEY, AccessKind.CONFIG);
     private static final List<AccessKind> KINDS_WITH_NAMES = List.of(
             AccessKind.LOCK,

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
                 + " configuration with the prefix <name>/, and the locks, processes and other resources"
                 + " named <name> or <name>-*. With --profile, the user is named <name>.<profile>, and may"
                 + " only read the application's configuration and secrets for that profile.")
-final class NewAppCommand extends AccessCommands.Asking {
+public final class NewAppCommand extends AccessCommands.Asking {
     @Parameters(paramLabel = "<name>", description = "The name of the application.")
     String name = "";
 

@@ -69,10 +69,6 @@ public final class UserCommands {
                         new Remove("tokens")));
     }
 
-    public static CommandLine app() {
-        return CommandGroup.of("app", "Creates credentials and permissions for an application.", new NewAppCommand());
-    }
-
     @Command(name = "put", aliases = "set", description = "Creates a role, or replaces its permissions.")
     static final class PutRole extends AccessCommands.Asking {
         @Parameters(index = "0", paramLabel = "<role>", description = "The name of the role.")

@@ -24,7 +24,10 @@ final class ConfigAckCommands {
                 description = "List only the reports of this client.")
         String client = "";
 
-        @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "List only the reports for this prefix. Default: all reports.")
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "<prefix>",
+                description = "List only the reports for this prefix. Default: all reports.")
         String prefix = "";
 
         @Override
@@ -54,9 +57,7 @@ final class ConfigAckCommands {
         }
     }
 
-    @Command(
-            name = "ack",
-            description = "Reports that a client has applied or rejected a revision.")
+    @Command(name = "ack", description = "Reports that a client has applied or rejected a revision.")
     static final class Report extends AskingCommand {
         @Option(
                 names = "--rejected",
@@ -65,13 +66,19 @@ final class ConfigAckCommands {
                 description = "Report a rejection, with this reason.")
         String rejected = "";
 
-        @Parameters(index = "0", paramLabel = "<client>")
+        @Parameters(index = "0", paramLabel = "<client>", description = "The name of the client, such as web-1.")
         String client = "";
 
-        @Parameters(index = "1", paramLabel = "<path>")
+        @Parameters(
+                index = "1",
+                paramLabel = "<path>",
+                description = "The path that the client read, or a prefix that ends with /.")
         String path = "";
 
-        @Parameters(index = "2", paramLabel = "<revision>")
+        @Parameters(
+                index = "2",
+                paramLabel = "<revision>",
+                description = "The revision at which the client read the values.")
         long revision;
 
         @Override

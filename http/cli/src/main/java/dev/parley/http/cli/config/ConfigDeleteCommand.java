@@ -2,14 +2,18 @@ package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = {"del", "rm", "remove"},
-        description = "Deletes an entry, or all entries with a prefix. Prints the number of deleted entries. To" + " delete an application with its users and roles, use parley app delete.")
+        description = "Deletes an entry, or all entries with a prefix. Prints the number of deleted entries. To"
+                + " delete an application with its users and roles, use parley app delete.")
 public final class ConfigDeleteCommand extends AskingCommand {
     @Option(names = "--prefix", description = "Delete every entry whose path begins with <path>, in one release.")
     boolean isPrefix;
@@ -34,7 +39,10 @@ public final class ConfigDeleteCommand extends AskingCommand {
     @Mixin
     ChangeOptions change = new ChangeOptions();
 
-    @Parameters(paramLabel = "<path>")
+    @Mixin
+    Confirmation confirmation = new Confirmation();
+
+    @Parameters(paramLabel = "<path>", description = "The path of the entry, or with --prefix, a prefix.")
     String path = "";
 
     @Override
@@ -45,6 +53,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
         }
         long deleted = isPrefix ? deletePrefix() : deleteEntry();
         print(Endpoint.JSON.createObjectNode().put("deleted", deleted), Long.toString(deleted));
+        report("deleted " + ChangeOptions.entries(deleted) + (isPrefix ? " with the prefix " : " at ") + path);
     }
 
     private long deleteEntry() {
@@ -63,7 +72,8 @@ public final class ConfigDeleteCommand extends AskingCommand {
             int below = read(folder).json().size();
             if (below > 0) {
                 terminal.err()
-                        .println("nothing is stored at " + path + " itself; to delete the entries below it (" + below + "), run: parley config delete --prefix " + folder);
+                        .println("nothing is stored at " + path + " itself; to delete the entries below it (" + below
+                                + "), run: parley config delete --prefix " + folder);
             }
         } catch (CommandFailure unreadable) {
             // The deletion has succeeded. A caller who may not read the folder only misses the hint.
@@ -87,7 +97,24 @@ public final class ConfigDeleteCommand extends AskingCommand {
     }
 
     private NodeAnswer send(ObjectNode release) {
+        if (isPrefix && !change.isReview()) {
+            confirmation.require(
+                    terminal, () -> question(release.path("changes").findValuesAsText("path")));
+        }
         return change.send(change.url(), url -> post(url, change.body(release, comment)));
+    }
+
+    /** Counts the entries up to the next slash, which shows that the prefix {@code order} also matches {@code orders/}. */
+    private String question(List<String> paths) {
+        Map<String, Integer> counts = new TreeMap<>();
+        for (String entry : paths) {
+            int slash = entry.indexOf('/', path.length());
+            counts.merge(slash < 0 ? entry : entry.substring(0, slash + 1), 1, Integer::sum);
+        }
+        var text = new StringBuilder("The prefix " + path + " matches:\n");
+        counts.forEach((group, count) ->
+                text.append("  %s  %s\n".formatted(PlanReport.shown(group), ChangeOptions.entries(count))));
+        return text + "Delete " + ChangeOptions.entries(paths.size()) + "?";
     }
 
     /** The release that deletes the selected entries. */
@@ -105,7 +132,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
                 .filter(entry -> isPrefix || entry.equals(path))
                 .forEach(entry -> changes.addObject().put("path", entry).put("delete", true));
         // Without this condition, an entry that is added after the read would silently survive.
-        long revision = Long.parseLong(present.header("Parley-Revision").orElse("0"));
+        long revision = present.revision();
         release.putObject("unchanged")
                 .put("since", revision)
                 .putArray("prefixes")

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.ReaderWarnings;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -15,14 +16,16 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config get}: prints one entry, a prefix, or the merged layers of an application. */
 @Command(
         name = "get",
-        description =
-                "Prints a value, a prefix or an application's configuration. Give a path for one JSON" + " value, a prefix with --as for all of its entries, or --app for an application's" + " merged layers.")
+        description = "Prints a value, a prefix or an application's configuration. Give a path for one JSON"
+                + " value, a prefix with --as for all of its entries, or --app for an application's"
+                + " merged layers.")
 public final class ConfigGetCommand extends AskingCommand {
     @Option(
             names = "--as",
             converter = OneLine.class,
             paramLabel = "<form>",
-            description = "Print the entries in this format: flat, tree (or json), yaml, properties or env. With" + " --app, the format layers prints each layer separately.")
+            description = "Print the entries in this format: flat, tree (or json), yaml, properties or env. With"
+                    + " --app, the format layers prints each layer separately.")
     String as = "";
 
     @Option(names = "--relative", description = "Omit the prefix from the printed names.")
@@ -41,14 +44,27 @@ public final class ConfigGetCommand extends AskingCommand {
     @Option(names = "--stale", description = "Read the node's local copy, which may be out of date.")
     boolean stale;
 
+    @Option(
+            names = "--secret",
+            description =
+                    "Print the secret at <path> as plain text. Requires the permission \"read secret\", and is audited.")
+    boolean opensSecret;
+
     @Mixin
     SeenBy seenBy = new SeenBy();
 
-    @Parameters(arity = "0..1", paramLabel = "<path>", description = "The path of an entry. With --as, a prefix, which defaults to the whole configuration.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "<path>",
+            description = "The path of an entry. With --as, a prefix, which defaults to the whole configuration.")
     String path = "";
 
     @Override
     public void run() {
+        if (opensSecret) {
+            printSecret();
+            return;
+        }
         if (!application.isEmpty()) {
             require(path.isEmpty(), "--app prints a whole application, so it cannot be combined with a path");
             printText(
@@ -67,6 +83,20 @@ public final class ConfigGetCommand extends AskingCommand {
         } else {
             printText(entry.text());
         }
+    }
+
+    private void printSecret() {
+        require(
+                !path.isEmpty()
+                        && application.isEmpty()
+                        && as.isEmpty()
+                        && !relative
+                        && profiles.profiles().isEmpty()
+                        && seenBy.query().isEmpty(),
+                "--secret takes the full path of one entry, such as orders/prod/db/password, without --app, --profile, --as, --relative or --client");
+        JsonNode value = get("/v1/config-secrets/" + Endpoint.encode(path) + query().replaceFirst("&", "?"))
+                .json();
+        printText(value.isTextual() && !form.isJson() ? value.textValue() : value.toString());
     }
 
     private void require(boolean condition, String otherwise) {
@@ -104,7 +134,8 @@ public final class ConfigGetCommand extends AskingCommand {
                     failure.status() == 404 ? readPrefix("flat", below).json().size() : 0;
             throw entries == 0
                     ? failure
-                    : failure.withMessage("nothing is stored at " + path + " itself; to print the entries below it (" + entries + "), run: parley config get " + below + " --as tree");
+                    : failure.withMessage("nothing is stored at " + path + " itself; to print the entries below it ("
+                            + entries + "), run: parley config get " + below + " --as tree");
         }
     }
 

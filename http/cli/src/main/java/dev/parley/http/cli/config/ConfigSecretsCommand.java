@@ -7,9 +7,12 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +28,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code parley config secrets}: shows which secrets need which key, and moves them to the current key. */
-@Command(name = "secrets", description = "Lists the stored secrets and their encryption keys. To print a secret itself, use parley config get" + " --secret.")
+@Command(
+        name = "secrets",
+        description =
+                "Lists the stored secrets and their encryption keys. To print a secret itself, use parley config get"
+                        + " --secret.")
 public final class ConfigSecretsCommand extends AskingCommand {
     /** A node that lacks the new key votes against the change, so a unanimous vote keeps the secret usable. */
     private static final String UNANIMOUS = "?quorum=all";
@@ -35,10 +42,20 @@ public final class ConfigSecretsCommand extends AskingCommand {
             description = "Seal the secrets again with the current key, which is the first key in the node's key file.")
     boolean reseals;
 
+    @Option(
+            names = "--comment",
+            converter = FreeText.class,
+            paramLabel = "<text>",
+            description = "With --reseal, record this reason in the history.")
+    String comment = "resealed";
+
     @Mixin
     ChangeOptions change = new ChangeOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "Include only the secrets with this prefix. Default: all secrets.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "<prefix>",
+            description = "Include only the secrets with this prefix. Default: all secrets.")
     String prefix = "";
 
     @Override
@@ -52,13 +69,17 @@ public final class ConfigSecretsCommand extends AskingCommand {
         if (!failures.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "some secrets were not resealed, so do not remove their encryption keys yet\n  " + String.join("\n  ", failures));
+                    "some secrets were not resealed, so do not remove their encryption keys yet\n  "
+                            + String.join("\n  ", failures));
         }
     }
 
     private JsonNode secrets() {
-        JsonNode list =
-                get("/v1/config-secrets?prefix=" + Endpoint.encode(prefix)).json();
+        String target = "/v1/config-secrets?prefix=" + Endpoint.encode(prefix);
+        // After resealing only a part of the secrets, the user could remove a key that is still needed.
+        NodeAnswer answer = reseals ? get(target) : ReadableListing.request(form, target, this::get);
+        answer.header("Parley-Filtered").ifPresent(filtered -> note(ReadableListing.PARTIAL));
+        JsonNode list = answer.json();
         JsonNode currentKey = list.path("keys").path(0);
         for (JsonNode secret : list.path("items")) {
             boolean isCurrent = secret.path("keys").valueStream().allMatch(currentKey::equals);
@@ -128,7 +149,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
         }
         layers.forEach(unchanged::add);
         change.printResult(
-                this, change.send(change.url() + UNANIMOUS, url -> post(url, change.body(release, "resealed"))));
+                this, change.send(change.url() + UNANIMOUS, url -> post(url, change.body(release, comment))));
     }
 
     private List<JsonNode> outdated() {
@@ -140,11 +161,14 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     private Optional<Bytes> resealed(JsonNode secret) {
         if (secret.path("staged").asBoolean()) {
-            throw new CommandFailure(ExitCode.FAILED, "the value is being rolled out; finish or abort the roll-out first");
+            throw new CommandFailure(
+                    ExitCode.FAILED, "the value is being rolled out; finish or abort the roll-out first");
         }
         String path = secret.path("path").asText();
         String layer = SealedText.layerOf(path)
-                .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, "the entry cannot hold a secret, because it is not below <application>/<profile>/"));
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.FAILED,
+                        "the entry cannot hold a secret, because it is not below <application>/<profile>/"));
         String entry = path.substring(layer.length());
         JsonNode entries = Sealing.entries(this, layer);
         if (!entries.has(entry)) {
@@ -163,7 +187,8 @@ public final class ConfigSecretsCommand extends AskingCommand {
         Map<String, String> headers = new HashMap<>(JSON);
         headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
         change.send(
-                "/v1/config/" + Endpoint.encode(secret.path("path").asText()) + UNANIMOUS + "&comment=resealed",
+                "/v1/config/" + Endpoint.encode(secret.path("path").asText()) + UNANIMOUS + "&comment="
+                        + Endpoint.encode(comment),
                 url -> ask("PUT", url, value.unsafeArray(), headers));
     }
 }

@@ -45,8 +45,8 @@ public final class ConfigSetCommand extends AskingCommand {
 
     @Option(
             names = "--secret",
-            description =
-                    "Read a secret from standard input and store it sealed (encrypted). The path must" + " be below <application>/<profile>/.")
+            description = "Read a secret from standard input and store it sealed (encrypted). The path must"
+                    + " be below <application>/<profile>/.")
     boolean isSecret;
 
     @Mixin
@@ -58,7 +58,11 @@ public final class ConfigSetCommand extends AskingCommand {
     @Mixin
     IfRevision ifRevision = new IfRevision();
 
-    @Option(names = "--author", converter = OneLine.class, paramLabel = "<name>", description = "Record this reason in the history.")
+    @Option(
+            names = "--author",
+            converter = OneLine.class,
+            paramLabel = "<name>",
+            description = "Record this author in the history. Ignored if you are authenticated.")
     String author = "";
 
     @Option(
@@ -68,10 +72,14 @@ public final class ConfigSetCommand extends AskingCommand {
             description = "Record this reason in the history.")
     String comment = "";
 
-    @Parameters(index = "0", paramLabel = "<path>")
+    @Parameters(index = "0", paramLabel = "<path>", description = "The path of the entry, such as orders/prod/db/pool.")
     String path = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "<json>", description = "The new value. Default: read it from standard input.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "<json>",
+            description = "The new value. Default: read it from standard input.")
     String json = "";
 
     @Override
@@ -89,7 +97,8 @@ public final class ConfigSetCommand extends AskingCommand {
             change.printResult(this, change.isDeferred() ? defer(value, headers) : put(value, headers));
         } catch (CommandFailure failure) {
             throw failure.status() == 400 && isPlainText(value)
-                    ? failure.withMessage("the value must be JSON; to store a string, add --string or write '\"" + text(value) + "\"'; nothing was changed")
+                    ? failure.withMessage("the value must be JSON; to store a string, add --string or write '\""
+                            + text(value) + "\"'; nothing was changed")
                     : failure;
         }
         if (isSecret && !form.isJson()) {
@@ -129,8 +138,8 @@ public final class ConfigSetCommand extends AskingCommand {
         boolean hasArgument = hasArgument(1);
         if (isSecret) {
             if (hasArgument) {
-                throw usageError(
-                        "with --secret, pass the value on standard input, because other users can see" + " the arguments of a command");
+                throw usageError("with --secret, pass the value on standard input, because other users can see"
+                        + " the arguments of a command");
             }
             NodeAnswer sealing =
                     Sealing.seal(this, terminal, SealedText.layerOf(path).orElse(""));

@@ -1,12 +1,16 @@
 package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
@@ -16,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config instances}. */
 @Command(
         name = "instances",
-        description = "Lists an application's instances and their states. An instance is current, behind (it runs an" + " old configuration), canary, rejected or gone.")
+        description = "Lists an application's instances and their states. An instance is current, behind (it runs an"
+                + " old configuration), canary, rejected or gone.")
 public final class InstancesCommand extends AskingCommand {
     @Option(
             names = {"--profile", "--profiles"},
@@ -26,34 +31,69 @@ public final class InstancesCommand extends AskingCommand {
             description = "List only the instances that have all of these profiles.")
     List<String> profiles = new ArrayList<>();
 
-    @Parameters(paramLabel = "<application>")
+    @Parameters(paramLabel = "<application>", description = "The application, such as orders.")
     String application = "";
+
+    /** By client and profiles. An instance with several profiles can occur in several responses. */
+    private final Map<String, JsonNode> instances = new LinkedHashMap<>();
+
+    private final Set<String> unreachable = new TreeSet<>();
 
     @Override
     public void run() {
-        String target = "/v1/config-instances/" + Endpoint.encodeName(application) + "?limit=1000"
-                + (profiles.isEmpty() ? "" : "&profiles=" + Endpoint.encode(String.join(",", profiles)));
-        Listing listing =
-                Listing.table(InstancesCommand::line, "client", "labels", "profiles", "last_seen", "state", "reason");
-        Set<String> unreachable = new TreeSet<>();
-        JsonNode page = get(target).json();
-        if (page.path("items").isEmpty()) {
+        try {
+            read(String.join(",", profiles));
+        } catch (CommandFailure failure) {
+            if (failure.status() != 403 || !profiles.isEmpty()) {
+                throw failure;
+            }
+            List<String> readable = form.isJson() ? List.of() : readableProfiles();
+            if (readable.isEmpty()) {
+                throw failure.withAdvice("With --profile, you need to be able to read only that profile.");
+            }
+            note("showing only the profiles that you may read: " + String.join(", ", readable));
+            readable.forEach(this::read);
+        }
+        if (instances.isEmpty()) {
             terminal.err()
                     .println("found no instances of " + application + "; check the application's name and the profile");
         }
-        while (true) {
-            print(page.path("items"), listing);
-            page.path("unreachable").forEach(node -> unreachable.add(node.asText()));
-            if (!page.path("more").asBoolean()) {
-                break;
-            }
-            page = get(target + "&after=" + Endpoint.encode(page.path("next").asText()))
-                    .json();
-        }
+        print(
+                instances.values(),
+                Listing.table(InstancesCommand::line, "client", "labels", "profiles", "last_seen", "state", "reason"));
         if (!unreachable.isEmpty()) {
             terminal.err()
                     .println("the list may be incomplete, because these nodes did not respond: "
                             + String.join(", ", unreachable));
+        }
+    }
+
+    private List<String> readableProfiles() {
+        return get("/v1/config-apps")
+                .json()
+                .path("applications")
+                .valueStream()
+                .filter(listed -> listed.path("name").asText().equals(application))
+                .flatMap(listed -> listed.path("profiles").valueStream())
+                .map(JsonNode::asText)
+                .filter(profile -> !profile.equals(LayerNames.BASE))
+                .toList();
+    }
+
+    private void read(String selected) {
+        String target = "/v1/config-instances/" + Endpoint.encodeName(application) + "?limit=1000"
+                + (selected.isEmpty() ? "" : "&profiles=" + Endpoint.encode(selected));
+        JsonNode page = get(target).json();
+        while (true) {
+            page.path("items")
+                    .forEach(item -> instances.put(
+                            item.path("client") + " " + item.path("labels") + " " + item.path("profiles"), item));
+            page.path("unreachable").forEach(node -> unreachable.add(node.asText()));
+            if (!page.path("more").asBoolean()) {
+                return;
+            }
+            page = get(target + "&after=" + Endpoint.encode(page.path("next").asText()))
+                    .json();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -27,10 +28,6 @@ public final class SchemaCommands {
                 new Delete());
     }
 
-    private static String path(String prefix) {
-        return "/v1/config-schemas/" + Endpoint.encode(prefix);
-    }
-
     @Command(
             name = "set",
             aliases = "put",
@@ -39,10 +36,17 @@ public final class SchemaCommands {
         @Option(names = "--force", description = "Attach the schema even if existing values violate it.")
         boolean force;
 
-        @Parameters(index = "0", paramLabel = "<prefix>")
+        @Parameters(
+                index = "0",
+                paramLabel = "<prefix>",
+                description = "The prefix that the schema applies to. A segment * matches any one segment.")
         String prefix = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "<schema>", description = "The JSON Schema. Default: read it from standard input.")
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "<schema>",
+                description = "The JSON Schema. Default: read it from standard input.")
         String schema = "";
 
         @Mixin
@@ -52,8 +56,10 @@ public final class SchemaCommands {
         public void run() {
             try {
                 NodeAnswer response = emergency.send(
-                        path(prefix) + (force ? "?force=true" : ""), url -> ask("PUT", url, content(1, schema), JSON));
+                        PrefixSchemas.url(prefix) + (force ? "?force=true" : ""),
+                        url -> ask("PUT", url, content(1, schema), JSON));
                 print(response, response.json().path("revision").asText());
+                report("attached the schema to " + prefix);
             } catch (CommandFailure failure) {
                 throw failure.status() == 409
                         ? failure.withMessage(
@@ -68,12 +74,14 @@ public final class SchemaCommands {
             aliases = "show",
             description = "Prints the schema of a prefix. Exits with 1 if there is none.")
     static final class Get extends AskingCommand {
-        @Parameters(paramLabel = "<prefix>")
+        @Parameters(
+                paramLabel = "<prefix>",
+                description = "The prefix that the schema applies to. A segment * matches any one segment.")
         String prefix = "";
 
         @Override
         public void run() {
-            NodeAnswer schema = get(path(prefix));
+            NodeAnswer schema = get(PrefixSchemas.url(prefix));
             print(schema, schema.text().strip());
         }
     }
@@ -93,7 +101,9 @@ public final class SchemaCommands {
             aliases = {"del", "rm", "remove"},
             description = "Removes the schema of a prefix. The values are kept.")
     static final class Delete extends AskingCommand {
-        @Parameters(paramLabel = "<prefix>")
+        @Parameters(
+                paramLabel = "<prefix>",
+                description = "The prefix that the schema applies to. A segment * matches any one segment.")
         String prefix = "";
 
         @Mixin
@@ -101,7 +111,7 @@ public final class SchemaCommands {
 
         @Override
         public void run() {
-            emergency.send(path(prefix), this::delete);
+            emergency.send(PrefixSchemas.url(prefix), this::delete);
             print(Endpoint.JSON.createObjectNode().put("removed", prefix), "removed the schema of " + prefix);
         }
     }

@@ -56,6 +56,23 @@ public final class CommandHelp {
                     "export"),
             new Group("Help", "help", "completion"));
 
+    private static final List<Group> CONFIG_GROUPS = List.of(
+            new Group("Work with files", "plan", "apply", "export"),
+            new Group("Read values", "get", "list", "explain", "diff", "watch"),
+            new Group("Change values", "set", "delete", "promote"),
+            new Group("Find and revert changes", "history", "undo", "rollback"),
+            new Group("Roll out to instances", "rollout", "instances", "acks", "ack"),
+            new Group("Manage secrets and schemas", "seal", "secrets", "schema"),
+            new Group(
+                    "Protect production",
+                    "review",
+                    "protect",
+                    "unprotect",
+                    "protections",
+                    "freeze",
+                    "unfreeze",
+                    "freezes"));
+
     /** A heading, and the commands below it. */
     private record Group(String heading, List<String> commands) {
         Group(String heading, String... commands) {
@@ -71,10 +88,15 @@ public final class CommandHelp {
         sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> examplesOf(root, help));
         sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandHelp::options);
         root.setHelpSectionMap(sections); // also for the commands below it
-        Map<String, IHelpSectionRenderer> overview = new HashMap<>(sections);
+        listInGroups(root, GROUPS);
+        find(root, List.of("config")).ifPresent(config -> listInGroups(config, CONFIG_GROUPS));
+    }
+
+    private static void listInGroups(CommandLine command, List<Group> groups) {
+        Map<String, IHelpSectionRenderer> overview = new HashMap<>(command.getHelpSectionMap());
         overview.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
-        overview.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandHelp::overview);
-        root.getCommandSpec().usageMessage().sectionMap(overview);
+        overview.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> overview(help, groups));
+        command.getCommandSpec().usageMessage().sectionMap(overview);
     }
 
     /** Of many flags, those that have a short name. */
@@ -146,10 +168,13 @@ public final class CommandHelp {
         return found;
     }
 
-    private static String overview(Help help) {
-        Map<String, Help> commands = new TreeMap<>(help.subcommands());
+    private static String overview(Help help, List<Group> groups) {
+        Map<String, Help> commands = new TreeMap<>();
+        help.subcommands()
+                .values()
+                .forEach(command -> commands.put(command.commandSpec().name(), command));
         var text = new StringBuilder();
-        for (Group group : GROUPS) {
+        for (Group group : groups) {
             text.append(System.lineSeparator()).append(group.heading()).append(System.lineSeparator());
             for (String name : group.commands()) {
                 // There is no command help; its words are taken apart before.

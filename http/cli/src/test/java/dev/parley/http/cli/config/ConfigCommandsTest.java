@@ -202,7 +202,9 @@ final class ConfigCommandsTest {
     @Test
     void deleteRemovesAFolderOnlyWhenAskedTo() {
         assertEquals("0\n", printed("config delete orders/"));
-        assertTrue(errors().contains("the 2 below it: parley config delete --prefix orders/"), this::errors);
+        assertTrue(
+                errors().contains("the entries below it (2), run: parley config delete --prefix orders/"),
+                this::errors);
         assertEquals(ExitCode.USAGE, run("config delete --prefix ", new byte[0]));
         assertEquals("2\n", printed("config delete --prefix orders/"));
         assertEquals("application/_base/log/level\n", printed("config list"));

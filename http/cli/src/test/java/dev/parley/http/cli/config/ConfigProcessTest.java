@@ -207,10 +207,10 @@ final class ConfigProcessTest {
         assertEquals("{\"x\":1}", cli("get", "cli/a", "--stale"));
         assertEquals(cli("get", "cli/", "--as", "tree"), cli("get", "cli/", "--as", "json"));
         assertEquals(
-                "parley: nothing is stored at cli itself; for the 1 below it: parley config get cli/ --as tree",
+                "parley: nothing is stored at cli itself; to print the entries below it (1), run: parley config get cli/ --as tree",
                 refused("get", "cli"));
         assertEquals(
-                "parley: the value must be JSON, in which a text has quotes: '\"hello\"'; nothing was changed",
+                "parley: the value must be JSON; to store a string, add --string or write '\"hello\"'; nothing was changed",
                 refused("set", "cli/a", "hello"));
         cli("ack", "web-1", "cli/", next);
         cli("ack", "web-2", "cli/", next, "--rejected", "no such host");

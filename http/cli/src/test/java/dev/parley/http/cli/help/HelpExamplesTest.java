@@ -53,14 +53,24 @@ import picocli.CommandLine.ParseResult;
 final class HelpExamplesTest {
     /** Patterns for the beginnings of the examples that are only parsed and validated, each with the reason. */
     private static final Map<String, String> NOT_RUN = Map.of(
-            "(dev|cluster|node)", "runs nodes until it is stopped",
-            "login", "needs an identity provider and a browser",
-            "bench", "keeps the machine busy",
-            "run", "needs Node.js or nginx",
-            "(members (promote|demote|replace|remove|drain)|process migrate)", "needs several nodes",
-            "(backup --follow|(restore|extract) /backups)", "needs a continuous backup, which runs until it is stopped",
-            "audit verify copy-of-audit", "needs a snapshot of the ledger, which a node writes only after some time",
-            "import etcd", "needs etcd");
+            "(dev|cluster|node)",
+            "runs nodes until it is stopped",
+            "login",
+            "needs an identity provider and a browser",
+            "bench",
+            "keeps the machine busy",
+            "run",
+            "needs Node.js or nginx",
+            "(members (promote|demote|replace|remove|drain)|process migrate)",
+            "needs several nodes",
+            "(backup --follow|(restore|extract) /backups)",
+            "needs a continuous backup, which runs until it is stopped",
+            "audit verify copy-of-audit",
+            "needs a snapshot of the ledger, which a node writes only after some time",
+            "config rollback orders/prod/ 2h",
+            "needs a history of two hours",
+            "import etcd",
+            "needs etcd");
 
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 

@@ -3,6 +3,7 @@ package dev.parley.http.cli.config.files;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -12,7 +13,8 @@ import picocli.CommandLine.Option;
 /** {@code parley config apply}. */
 @Command(
         name = "apply",
-        description = "Publishes configuration files as one release. Prints the revision of the release, or the id of" + " the roll-out or review.")
+        description = "Publishes configuration files as one release. Prints the revision of the release, or the id of"
+                + " the roll-out or review.")
 public final class ApplyCommand extends FilesCommand {
     @Mixin
     ChangeOptions change = new ChangeOptions();
@@ -20,7 +22,8 @@ public final class ApplyCommand extends FilesCommand {
     @Option(
             names = "--if-revision",
             paramLabel = "<revision>",
-            description = "Fail if the layers have changed since this revision, such as the revision that plan printed.")
+            description =
+                    "Fail if the layers have changed since this revision, such as the revision that plan printed.")
     Optional<Long> ifRevision = Optional.empty();
 
     @Option(
@@ -28,7 +31,7 @@ public final class ApplyCommand extends FilesCommand {
             converter = FreeText.class,
             paramLabel = "<text>",
             description = "Record this reason in the history. Default: \"${DEFAULT-VALUE}\".")
-    String comment = "";
+    String comment = "Applied from files";
 
     @Override
     public void run() {
@@ -40,6 +43,7 @@ public final class ApplyCommand extends FilesCommand {
         }
         PlanReport.leftovers(plan).forEach(this::note);
         if (!plan.hasChanges()) {
+            attachSchemas(plan);
             printUnchanged(plan, isDeferred);
             return;
         }
@@ -49,11 +53,37 @@ public final class ApplyCommand extends FilesCommand {
                 change.send(change.url(), url -> send(url, body, plan)).json();
         print(withPlan(result, plan), change.result(result));
         change.noteNextStep(this, result);
+        attachSchemas(plan);
+    }
+
+    /** The schemas of prefixes follow the release, because the old values may violate them. */
+    private void attachSchemas(FilePlan plan) {
+        for (SchemaChange schema : plan.prefixSchemas()) {
+            if (change.isDeferred()) {
+                note(
+                        "the schema of " + schema.path()
+                                + " cannot be reviewed or rolled out; to attach it, run apply again later without --review and --stage");
+                continue;
+            }
+            try {
+                change.emergency()
+                        .send(
+                                PrefixSchemas.url(schema.path()),
+                                url -> put(url, schema.wanted().schema()));
+            } catch (CommandFailure failure) {
+                throw failure.withMessage("the entries are stored, but the schema of " + schema.path()
+                                + " was not attached: " + failure.getMessage())
+                        .withAdvice("Attach it with parley config schema set, and run apply again.");
+            }
+            note("attached the schema of " + schema.path());
+        }
     }
 
     /** In place of the id of a roll-out or review nothing is printed, because a script would mistake a revision for an id. */
     private void printUnchanged(FilePlan plan, boolean isDeferred) {
-        note("nothing differs from revision " + plan.revision());
+        if (plan.prefixSchemas().isEmpty()) {
+            note("nothing differs from revision " + plan.revision());
+        }
         if (!isDeferred || form.isJson()) {
             ObjectNode result = JsonNodeFactory.instance.objectNode();
             result.putArray("paths");

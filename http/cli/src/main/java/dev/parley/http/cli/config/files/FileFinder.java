@@ -86,7 +86,8 @@ final class FileFinder {
         // With "--folders profile config/prod", the files for production would otherwise become those of every profile.
         if (search(directory, "", levels, scope) == 0 && !levels.isEmpty()) {
             throw new ConfigException(
-                    directory + " has no subdirectory to read; with --folders, name the directory that contains the" + " subdirectories");
+                    directory + " has no subdirectory to read; with --folders, name the directory that contains the"
+                            + " subdirectories");
         }
     }
 
@@ -163,7 +164,7 @@ final class FileFinder {
 
     private void add(String name, Path file, String stem, FileFormat format, FileScope scope) throws IOException {
         Path absolute = file.toAbsolutePath().normalize();
-        if (!files.containsKey(absolute)) {
+        if (!files.containsKey(absolute) && !name.equals(ExportManifest.NAME)) {
             files.put(absolute, new ConfigFile(name, file, stem, format, scope, loader.read(name, file), false));
         }
     }

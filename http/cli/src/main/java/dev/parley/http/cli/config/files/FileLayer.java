@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.config.files.format.FileFormat;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** What the files define below one prefix. A later document replaces the settings of an earlier one. */
@@ -26,8 +28,48 @@ public final class FileLayer {
     /** For each {@linkplain EntryPaths#setting setting}, its values by path. The settings of later documents come later. */
     private final Map<String, Map<String, FileValue>> settings = new LinkedHashMap<>();
 
+    private List<String> objectEntries = List.of();
+    private boolean isVerbatim;
+
     FileLayer(String prefix) {
         this.prefix = prefix;
+    }
+
+    /** Values that were not parsed from a file of their own. @param origin what messages call their source */
+    static FileLayer of(String prefix, String origin, Map<String, JsonNode> values) {
+        var file = new ConfigFile(origin, Path.of(origin), "", FileFormat.JSON, FileScope.NONE, new byte[0], false);
+        var layer = new FileLayer(prefix);
+        layer.add(
+                file,
+                values.entrySet().stream()
+                        .map(value -> new FileValue(value.getKey(), value.getValue(), file))
+                        .toList());
+        return layer;
+    }
+
+    /** Whole entries, each of which is compared only with the stored entry at exactly its path. */
+    static FileLayer verbatim(String prefix, String origin, Map<String, JsonNode> entries) {
+        FileLayer layer = of(prefix, origin, entries);
+        layer.isVerbatim = true;
+        return layer;
+    }
+
+    /** The values below each of these paths become one entry, unless something is already stored there. */
+    void keepAsObjects(List<String> paths) {
+        objectEntries = paths;
+    }
+
+    /** The stored entries in the form in which they are compared with this layer. */
+    StoredLayer compared(Map<String, JsonNode> stored) {
+        return isVerbatim
+                ? StoredLayer.unsplit(Maps.filterKeys(stored, values()::containsKey))
+                : new StoredLayer(stored).withNewObjects(objectEntries);
+    }
+
+    void replaceValues(Function<FileValue, JsonNode> replacement) {
+        settings.values()
+                .forEach(setting -> setting.replaceAll(
+                        (path, value) -> new FileValue(path, replacement.apply(value), value.file())));
     }
 
     public String prefix() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -31,7 +32,8 @@ final class FileOptions {
             split = ",",
             converter = OneLine.class,
             paramLabel = "<profile>",
-            description = "Recognize these comma-separated profiles at the end of file names. With prod," + " orders-prod.yml holds the prod values of orders.")
+            description = "Recognize these comma-separated profiles at the end of file names. With prod,"
+                    + " orders-prod.yml holds the prod values of orders.")
     List<String> profiles = new ArrayList<>();
 
     @Option(
@@ -41,27 +43,31 @@ final class FileOptions {
             description = "Store a single file below this prefix instead of in a layer. Use / for the root.")
     Optional<String> to = Optional.empty();
 
-    @Option(names = "--prune", description = "Delete the entries of the files' layers that are not in the files. Secrets are kept.")
+    @Option(
+            names = "--prune",
+            description = "Delete the entries of the files' layers that are not in the files. Secrets are kept.")
     boolean prune;
 
     @Option(
             names = "--prune-layers",
-            description =
-                    "Delete the layers that no longer have a file, within the applications and profiles" + " being applied. Secrets are kept.")
+            description = "Delete the layers that no longer have a file, within the applications and profiles"
+                    + " being applied. Secrets are kept.")
     boolean pruneLayers;
 
     @Option(
             names = "--app",
             converter = OneLine.class,
             paramLabel = "<application>",
-            description = "Assign files with generic names, such as .env, appsettings.json, values.yaml and" + " application.yml, to this application.")
+            description = "Assign files with generic names, such as .env, appsettings.json, values.yaml and"
+                    + " application.yml, to this application.")
     Optional<String> application = Optional.empty();
 
     @Option(
             names = "--folders",
             converter = OneLine.class,
             paramLabel = "<layout>",
-            description = "Also read subdirectories, and interpret their names by this layout: app, profile," + " app/profile or profile/app.")
+            description = "Also read subdirectories, and interpret their names by this layout: app, profile,"
+                    + " app/profile or profile/app.")
     Optional<String> folders = Optional.empty();
 
     @Option(
@@ -73,15 +79,16 @@ final class FileOptions {
 
     @Option(
             names = "--skip-documents",
-            description = "Skip Spring documents with an unsupported profile expression, such as !prod, instead of failing.")
+            description =
+                    "Skip Spring documents with an unsupported profile expression, such as !prod, instead of failing.")
     boolean skipDocuments;
 
     @Option(
             names = "--exclude",
             converter = OneLine.class,
             paramLabel = "<glob>",
-            description =
-                    "Skip the files and subdirectories whose name or relative path matches this" + " pattern. May be repeated.")
+            description = "Skip the files and subdirectories whose name or relative path matches this"
+                    + " pattern. May be repeated.")
     List<String> excludes = new ArrayList<>();
 
     @Option(
@@ -92,18 +99,30 @@ final class FileOptions {
     @Parameters(
             arity = "1..*",
             paramLabel = "<file>",
-            description = "YAML, properties, env, JSON or TOML files, or a directory that contains them. Use - for" + " standard input.")
+            description = "YAML, properties, env, JSON or TOML files, or a directory that contains them. Use - for"
+                    + " standard input.")
     List<Path> arguments = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)
     CommandSpec spec = CommandSpec.create();
 
+    private ExportManifest manifest = ExportManifest.empty();
+
+    /** Empty unless the files that were read belong to an export. */
+    ExportManifest manifest() {
+        return manifest;
+    }
+
     /** @throws ConfigException when a file is missing or cannot be used */
     FileSet read(InputStream standardInput, Consumer<String> warnings) {
         check();
         FileLoader loader = new FileLoader(arguments, standardInput);
-        FileFinder finder = new FileFinder(
-                loader, profiles, excludes.stream().map(this::glob).toList(), warnings);
+        readManifest(loader);
+        List<String> known = Stream.concat(profiles.stream(), manifest.profiles().stream())
+                .distinct()
+                .toList();
+        FileFinder finder =
+                new FileFinder(loader, known, excludes.stream().map(this::glob).toList(), warnings);
         try {
             for (Path argument : arguments) {
                 find(argument, finder);
@@ -114,12 +133,25 @@ final class FileOptions {
         List<ConfigFile> files = finder.files().stream()
                 .map(file -> expand ? file.expanded() : file)
                 .toList();
-        SpringDocuments documents = new SpringDocuments(profiles, skipDocuments, loader, warnings);
+        SpringDocuments documents = new SpringDocuments(known, skipDocuments, loader, warnings);
         if (to.isEmpty() || files.isEmpty()) {
-            return FileSet.of(files, finder.skipped(), documents, warnings);
+            return manifest.complete(FileSet.of(files, finder.skipped(), documents, warnings));
         }
         return new FileSet(
                 List.of(FileLayers.below(prefix(), files.getFirst(), documents, warnings)), Map.of(), List.of());
+    }
+
+    private void readManifest(FileLoader loader) {
+        try {
+            manifest = ExportManifest.find(arguments, loader);
+        } catch (IOException unreadable) {
+            throw new ConfigException(FileFailure.sentence(unreadable));
+        }
+        if (to.isPresent()
+                || application.isPresent()
+                || excludes.stream().anyMatch(pattern -> glob(pattern).matches(Path.of(ExportManifest.NAME)))) {
+            manifest = manifest.withoutContent();
+        }
     }
 
     private void find(Path argument, FileFinder finder) throws IOException {
@@ -144,7 +176,10 @@ final class FileOptions {
     }
 
     ConfigException nothingFound() {
-        return new ConfigException("found no file with entries in " + arguments.stream().map(Path::toString).collect(Collectors.joining(", ")) + "; files must end in " + FileFormat.extensions() + " unless --format is given, .env files need --app or --to, and subdirectories need --folders");
+        return new ConfigException("found no file with entries in "
+                + arguments.stream().map(Path::toString).collect(Collectors.joining(", ")) + "; files must end in "
+                + FileFormat.extensions()
+                + " unless --format is given, .env files need --app or --to, and subdirectories need --folders");
     }
 
     /** Only a directory shows that a file is absent. A command that names files may simply have left the others out. */
@@ -162,7 +197,8 @@ final class FileOptions {
             case "app/profile" -> List.of(Level.APPLICATION, Level.PROFILE);
             case "profile/app" -> List.of(Level.PROFILE, Level.APPLICATION);
             default ->
-                throw usage("--folders must be app, profile, app/profile or profile/app, but was '" + folders.get() + "'");
+                throw usage(
+                        "--folders must be app, profile, app/profile or profile/app, but was '" + folders.get() + "'");
         };
     }
 
@@ -177,7 +213,8 @@ final class FileOptions {
     /** sops calls the env format dotenv. */
     private FileFormat formatNamed(String name) {
         return FileFormat.ofExtension(name.equals("dotenv") ? ".env" : "." + name)
-                .orElseThrow(() -> usage("--format must be yaml, properties, env, json or toml, but was '" + name + "'"));
+                .orElseThrow(
+                        () -> usage("--format must be yaml, properties, env, json or toml, but was '" + name + "'"));
     }
 
     private void check() {

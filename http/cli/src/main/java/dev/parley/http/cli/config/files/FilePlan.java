@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.StoredLayer.EntryWrite;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +21,12 @@ import java.util.stream.Stream;
  * The differences between the files and all the layers that they name.
  *
  * @param schemas those that differ
+ * @param prefixSchemas the differing schemas of prefixes, which only an export has, and which are not part of the release
  * @param revision at which the layers were read
  */
-record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, long revision) {
+record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, List<SchemaChange> prefixSchemas, long revision) {
     FilePlan(List<LayerDiff> layers, long revision) {
-        this(layers, List.of(), revision);
+        this(layers, List.of(), List.of(), revision);
     }
 
     long count(LayerDiff.Kind kind) {
@@ -33,11 +34,17 @@ record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, long revisio
                         .flatMap(layer -> layer.items().stream())
                         .filter(item -> item.kind() == kind)
                         .count()
-                + schemas.stream().filter(schema -> schema.kind() == kind).count();
+                + allSchemas().stream().filter(schema -> schema.kind() == kind).count();
     }
 
+    List<SchemaChange> allSchemas() {
+        return Stream.concat(schemas.stream(), prefixSchemas.stream()).toList();
+    }
+
+    /** Whether a release is needed. */
     boolean hasChanges() {
-        return count(LayerDiff.Kind.ADD) + count(LayerDiff.Kind.CHANGE) + count(LayerDiff.Kind.DELETE) > 0;
+        return count(LayerDiff.Kind.ADD) + count(LayerDiff.Kind.CHANGE) + count(LayerDiff.Kind.DELETE)
+                > prefixSchemas.size();
     }
 
     /**
@@ -99,7 +106,7 @@ record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, long revisio
             return exact;
         }
         List<String> applications = exact.stream()
-                .map(prefix -> LayerNames.applicationOf(prefix) + "/")
+                .map(prefix -> prefix.substring(0, prefix.indexOf('/') + 1))
                 .distinct()
                 .toList();
         return applications.size() <= Limits.UNCHANGED_PREFIXES_MAX ? applications : List.of("");
@@ -120,7 +127,7 @@ record FilePlan(List<LayerDiff> layers, List<SchemaChange> schemas, long revisio
         String path = error.path("field").asText();
         return layers.stream()
                 .filter(layer -> path.startsWith(layer.files().prefix()))
-                .findFirst()
+                .max(Comparator.comparingInt(layer -> layer.files().prefix().length()))
                 .map(layer -> {
                     String entry = path.substring(layer.files().prefix().length());
                     return layer.originOf(entry) + ": " + entry + ": "

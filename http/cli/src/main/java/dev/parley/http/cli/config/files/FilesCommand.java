@@ -12,6 +12,7 @@ import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,7 +21,6 @@ import picocli.CommandLine.ParameterException;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
 abstract class FilesCommand extends AskingCommand {
-    static final String RELEASES = "/v1/config-releases";
 
     @Mixin
     FileOptions options = new FileOptions();
@@ -49,7 +49,11 @@ abstract class FilesCommand extends AskingCommand {
                 this::readEntries, files.layers().size() + files.schemas().size());
         List<LayerDiff> diffs = new ArrayList<>();
         for (FileLayer layer : files.layers()) {
-            diffs.add(new LayerDiff(layer, new StoredLayer(stored.below(layer.prefix())), options.prune));
+            Map<String, JsonNode> entries = stored.below(layer.prefix());
+            if (!options.manifest().secrets().isEmpty()) {
+                OpenedSecrets.seal(this, options.manifest().secrets(), layer, entries, revision.orElseThrow());
+            }
+            diffs.add(new LayerDiff(layer, layer.compared(entries), options.prune));
             StoredTypes.warnOfLostTypes(diffs.getLast(), this::warn);
         }
         boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
@@ -62,7 +66,11 @@ abstract class FilesCommand extends AskingCommand {
             listApplicationsWithoutFile(files, storedLayers);
         }
         diffs.forEach(diff -> PlanSecrets.warnings(diff).forEach(this::warn));
-        var plan = new FilePlan(diffs, SchemaChange.between(files.schemas(), stored), revision.orElseThrow());
+        var plan = new FilePlan(
+                diffs,
+                SchemaChange.between(files.schemas(), stored),
+                PrefixSchemas.changes(this, options.manifest().schemas()),
+                revision.orElseThrow());
         if (!plan.hasChanges()) {
             PlanSecrets.warnings(files.layers().stream().flatMap(layer -> layer.values().values().stream()))
                     .forEach(this::warn);
@@ -97,14 +105,15 @@ abstract class FilesCommand extends AskingCommand {
                 .toList();
         orphans.addAll(prefixes);
         if (!prefixes.isEmpty()) {
-            note("these applications are stored, but have no files: " + String.join(", ", prefixes) + "; to delete one, use parley app delete");
+            note("these applications are stored, but have no files: " + String.join(", ", prefixes)
+                    + "; to delete one, use parley app delete");
         }
     }
 
     private JsonNode readEntries(String prefix) {
         NodeAnswer answer = get("/v1/config?prefix=" + Endpoint.encode(prefix)
                 + revision.map(first -> "&revision=" + first).orElse(""));
-        revision = revision.or(() -> Optional.of(revisionOf(answer)));
+        revision = revision.or(() -> Optional.of(answer.revision()));
         return answer.json();
     }
 
@@ -134,7 +143,7 @@ abstract class FilesCommand extends AskingCommand {
     private List<String> storedPrefixes() {
         try {
             NodeAnswer answer = get("/v1/config-apps");
-            revision = revision.or(() -> Optional.of(revisionOf(answer)));
+            revision = revision.or(() -> Optional.of(answer.revision()));
             return answer.json()
                     .path("applications")
                     .valueStream()
@@ -159,13 +168,6 @@ abstract class FilesCommand extends AskingCommand {
         return options.prune && unfilled.stream().anyMatch(UnfilledLayer::isCovered);
     }
 
-    private static long revisionOf(NodeAnswer answer) {
-        return answer.headers()
-                .firstValueAsLong("Parley-Revision")
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.FAILED, "the answer has no revision; is it a Parley node that answers?"));
-    }
-
     final ParameterException usage(String message) {
         return usageError(message);
     }
@@ -180,16 +182,9 @@ abstract class FilesCommand extends AskingCommand {
     final void dryRun(FilePlan plan, long since) {
         PlanEffect.renamedVariables(plan).forEach(this::warn);
         ObjectNode release = plan.release(since);
-        try {
-            effect = new PlanEffect(send(RELEASES + "?dry_run=true&effect=true", release, plan)
-                    .json()
-                    .path("effect"));
-            effect.warnings().forEach(this::warn);
-        } catch (CommandFailure failure) {
-            if (failure.status() != 400
-                    || !failure.problem().path("field").asText().equals("effect")) {
-                throw failure;
-            }
+        effect = PlanEffect.ofDryRun(url -> send(url, release, plan));
+        effect.warnings().forEach(this::warn);
+        if (effect.json().isMissingNode()) {
             // A former release would store a schema as an ordinary value, and check nothing against it.
             if (!plan.schemas().isEmpty()) {
                 throw new CommandFailure(
@@ -197,9 +192,16 @@ abstract class FilesCommand extends AskingCommand {
                         plan.schemas().getFirst().wanted().file()
                                 + " can be applied once all nodes are upgraded; nothing was changed");
             }
-            send(RELEASES + "?dry_run=true", release, plan);
             warn("this node runs an older version of Parley, which cannot check the effect on applications");
         }
+    }
+
+    /** A plan often runs with a token that may only read, so a missing permission to write is not worth a note. */
+    final void noteObstacles() {
+        effect.obstacles().stream()
+                .filter(obstacle -> !obstacle.isMissingPermission())
+                .map(Obstacle::sentence)
+                .forEach(this::note);
     }
 
     final String text(FilePlan plan) {
@@ -208,9 +210,7 @@ abstract class FilesCommand extends AskingCommand {
 
     final ObjectNode json(FilePlan plan) {
         ObjectNode json = PlanReport.json(plan);
-        if (effect.json().isObject()) {
-            json.set("effect", effect.json());
-        }
+        effect.addTo(json);
         skipped.forEach(json.putArray("skipped")::add);
         Stream.concat(unfilled.stream().map(UnfilledLayer::prefix), orphans.stream())
                 .forEach(json.putArray("unfilled")::add);

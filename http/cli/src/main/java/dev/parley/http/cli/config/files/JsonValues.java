@@ -12,7 +12,7 @@ public final class JsonValues {
     private JsonValues() {}
 
     /** Ignores white space, escapes and the order of members. */
-    static boolean same(JsonNode left, JsonNode right) {
+    public static boolean same(JsonNode left, JsonNode right) {
         return left.equals((one, other) -> sameScalar(one, other) ? 0 : 1, right);
     }
 
@@ -41,7 +41,7 @@ public final class JsonValues {
     }
 
     /** A copy with {@link #SEALED} in place of every sealed string. */
-    static JsonNode masked(JsonNode value) {
+    public static JsonNode masked(JsonNode value) {
         return Endpoint.readJson(
                 SealedText.replace(Bytes.utf8(value.toString()), text -> SEALED).unsafeArray());
     }

@@ -6,7 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code parley config plan}. It needs only the permission to read, so a pull request can run it without a write token. */
-@Command(name = "plan", description = "Shows what applying configuration files would change. A node validates the changes, but nothing is stored.")
+@Command(
+        name = "plan",
+        description =
+                "Shows what applying configuration files would change. A node validates the changes, but nothing is stored.")
 public final class PlanCommand extends FilesCommand {
     @Option(names = "--exit-code", description = "Exit with 1 if the files differ from the stored configuration.")
     boolean failOnDifference;
@@ -27,7 +30,8 @@ public final class PlanCommand extends FilesCommand {
             terminal.out().println(form.isJson() ? json(plan) : text(plan));
         }
 
-        if (failOnDifference && (plan.hasChanges() || lacksLayers())) {
+        noteObstacles();
+        if (failOnDifference && (plan.hasChanges() || !plan.prefixSchemas().isEmpty() || lacksLayers())) {
             throw new CommandFailure(ExitCode.FAILED, "the files differ from the stored configuration");
         }
     }

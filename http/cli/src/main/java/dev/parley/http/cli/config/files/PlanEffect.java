@@ -2,10 +2,13 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,13 +26,46 @@ import java.util.stream.Stream;
  *
  * @param json missing if nothing changes, or if the node runs a former release
  */
-record PlanEffect(JsonNode json) {
-    static final PlanEffect UNKNOWN = new PlanEffect(MissingNode.getInstance());
+public record PlanEffect(JsonNode json, List<Obstacle> obstacles) {
+    public static final PlanEffect UNKNOWN = new PlanEffect(MissingNode.getInstance(), List.of());
 
     private static final int NAMES_SHOWN_MAX = 5;
 
+    /** @param send posts the release to the URL that it is given */
+    public static PlanEffect ofDryRun(Function<String, NodeAnswer> send) {
+        try {
+            JsonNode answer =
+                    send.apply("/v1/config-releases?dry_run=true&effect=true").json();
+            return new PlanEffect(
+                    answer.path("effect"),
+                    answer.path("obstacles")
+                            .valueStream()
+                            .map(obstacle -> new Obstacle(
+                                    obstacle.path("type").asText(),
+                                    obstacle.path("path").asText()))
+                            .toList());
+        } catch (CommandFailure failure) {
+            if (failure.status() != 400
+                    || !failure.problem().path("field").asText().equals("effect")) {
+                throw failure;
+            }
+            return new PlanEffect(
+                    send.apply("/v1/config-releases?dry_run=true").json().path("effect"), List.of());
+        }
+    }
+
+    public void addTo(ObjectNode plan) {
+        if (json.isObject()) {
+            plan.set("effect", json);
+        }
+        obstacles.forEach(obstacle -> plan.withArrayProperty("obstacles")
+                .addObject()
+                .put("type", obstacle.type())
+                .put("path", obstacle.path()));
+    }
+
     /** One line for all profiles of an application that change in the same way. */
-    List<String> lines() {
+    public List<String> lines() {
         record Change(String application, String summary) {}
         Map<Change, List<String>> profiles = new LinkedHashMap<>();
         for (JsonNode affected : json.path("affected")) {
@@ -78,7 +115,7 @@ record PlanEffect(JsonNode json) {
     }
 
     /** Each warning once, even if it concerns many profiles. */
-    List<String> warnings() {
+    public List<String> warnings() {
         Set<String> problems = new HashSet<>();
         Set<String> warnings = new LinkedHashSet<>();
         for (JsonNode affected : json.path("affected")) {

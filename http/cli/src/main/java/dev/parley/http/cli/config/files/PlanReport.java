@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Writes a plan for people and for programs. Neither form shows sealed text. */
-final class PlanReport {
+public final class PlanReport {
     private static final int PATH_CHARS_MAX = 200;
 
     private PlanReport() {}
@@ -32,14 +32,18 @@ final class PlanReport {
                 layer.items().forEach(item -> lines.add("  " + line(secrets.redactForDisplay(item))));
             }
         }
-        for (SchemaChange schema : plan.schemas()) {
+        for (SchemaChange schema : plan.allSchemas()) {
             lines.add(schema.wanted().file() + " -> " + schema.path());
             lines.add(schema.kind() == Kind.ADD ? "  + the schema" : "  ~ the schema");
         }
         lines.addAll(effect.lines());
-        lines.add(plan.count(Kind.ADD) + " to add, " + plan.count(Kind.CHANGE) + " to change, "
-                + plan.count(Kind.DELETE) + " to delete, as of revision " + plan.revision());
+        lines.add(summary(plan.count(Kind.ADD), plan.count(Kind.CHANGE), plan.count(Kind.DELETE), plan.revision()));
         return String.join("\n", lines);
+    }
+
+    public static String summary(long additions, long changes, long deletions, long revision) {
+        return additions + " to add, " + changes + " to change, " + deletions + " to delete, as of revision "
+                + revision;
     }
 
     private static String line(Item item) {
@@ -73,7 +77,7 @@ final class PlanReport {
     }
 
     /** Quotes a path that would be invisible, or that would send control characters to a terminal. */
-    static String shown(String path) {
+    public static String shown(String path) {
         String shortened = Texts.shortened(path, PATH_CHARS_MAX);
         boolean isPlain =
                 !path.isEmpty() && path.strip().equals(path) && path.chars().noneMatch(Character::isISOControl);
@@ -96,7 +100,7 @@ final class PlanReport {
             ArrayNode items = described.putArray("entries");
             layer.items().forEach(item -> describe(secrets.redact(item), items.addObject()));
         }
-        for (SchemaChange schema : plan.schemas()) {
+        for (SchemaChange schema : plan.allSchemas()) {
             json.withArrayProperty("schemas")
                     .addObject()
                     .put("type", schema.kind().name().toLowerCase(Locale.ROOT))

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps passwords out of a plan, which often ends up in the log of a pipeline, and warns of those that are not sealed. */
-final class PlanSecrets {
+public final class PlanSecrets {
     private static final TextNode HIDDEN = TextNode.valueOf("(hidden)");
 
     /** Only the end of a name counts, so that {@code token-uri} and {@code password.min-length} do not match. */
@@ -55,6 +55,23 @@ final class PlanSecrets {
                                         || sealedNames.contains(leaf.nameWithoutIndexes())
                                         || !sealedNames.isEmpty() && looksSecret(leaf))),
                 item.to());
+    }
+
+    /** Hides the parts of a value that look like a password, or that are sealed in one of the value's versions. */
+    public static JsonNode redact(String path, JsonNode value, List<JsonNode> versions) {
+        Set<Long> sealed = versions.stream()
+                .flatMap(version -> EntryLeaf.of(path, version).stream())
+                .filter(EntryLeaf::isSealed)
+                .map(EntryLeaf::nameWithoutIndexes)
+                .collect(Collectors.toSet());
+        boolean hidesAll = !sealed.isEmpty() && !SealedText.occursIn(value);
+        return EntryLeaf.replace(
+                path,
+                value,
+                leaf -> !leaf.isSealed()
+                                && (hidesAll || looksSecret(leaf) || sealed.contains(leaf.nameWithoutIndexes()))
+                        ? HIDDEN
+                        : leaf.value());
     }
 
     /** Also hides whatever looks like a password. The JSON form keeps those values, because programs compare them. */

@@ -14,8 +14,7 @@ final class Refusals {
 
     static CommandFailure explained(CommandFailure failure, FilePlan plan) {
         if (failure.status() == 412) {
-            return failure.withMessage(
-                    failure.getMessage() + "; run parley config plan to see the current differences");
+            return failure.withAdvice("To see the current differences, run parley config plan.");
         }
         if (UnsealOption.isRefusal(failure)) {
             return UnsealOption.explained(failure, "delete the secret first");
@@ -23,7 +22,8 @@ final class Refusals {
         if (isFromFormerRelease(failure)) {
             return new CommandFailure(
                     ExitCode.UNAVAILABLE,
-                    "this node runs an older version of Parley, or an upgrade is under way; plan and" + " apply work once all nodes are upgraded, and nothing was changed");
+                    "this node runs an older version of Parley, or an upgrade is under way; plan and"
+                            + " apply work once all nodes are upgraded, and nothing was changed");
         }
         return failure.status() == 422 ? withFiles(failure, plan) : failure;
     }
@@ -50,7 +50,7 @@ final class Refusals {
         }
         problem.put("detail", String.join("; ", lines));
         String message =
-                "422 " + problem.path("title").asText() + "; nothing was changed\n  " + String.join("\n  ", lines);
+                "the files contain invalid values, so nothing was changed (HTTP 422)\n  " + String.join("\n  ", lines);
         return new CommandFailure(failure.exitCode(), message, problem);
     }
 }

@@ -5,19 +5,24 @@ import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** A schema file that differs from the stored schema of its application. */
+/** A schema in a file that differs from the stored schema of its application or prefix. */
 record SchemaChange(LayerDiff.Kind kind, String path, FileSet.Schema wanted) {
     static List<SchemaChange> between(Map<String, FileSet.Schema> files, StoredEntries stored) {
         List<SchemaChange> changes = new ArrayList<>();
         files.forEach((application, wanted) -> {
             String path = ApplicationSchemas.pathOf(application).toString();
-            JsonNode former = stored.below(path).get("");
-            if (former == null || !JsonValues.same(former, wanted.schema())) {
-                changes.add(
-                        new SchemaChange(former == null ? LayerDiff.Kind.ADD : LayerDiff.Kind.CHANGE, path, wanted));
-            }
+            of(path, stored.below(path).get(""), wanted).ifPresent(changes::add);
         });
         return changes;
+    }
+
+    static Optional<SchemaChange> of(String path, @Nullable JsonNode stored, FileSet.Schema wanted) {
+        return stored != null && JsonValues.same(stored, wanted.schema())
+                ? Optional.empty()
+                : Optional.of(
+                        new SchemaChange(stored == null ? LayerDiff.Kind.ADD : LayerDiff.Kind.CHANGE, path, wanted));
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
@@ -34,6 +35,21 @@ final class StoredLayer {
             }
             split(path, value);
         });
+    }
+
+    static StoredLayer unsplit(Map<String, JsonNode> entries) {
+        var layer = new StoredLayer(Map.of());
+        layer.values.putAll(entries);
+        return layer;
+    }
+
+    /** Collects the values that are put below each unused path in one entry. */
+    StoredLayer withNewObjects(List<String> paths) {
+        paths.stream()
+                .filter(path -> !values.containsKey(path)
+                        && EntryPaths.conflict(path, values).isEmpty())
+                .forEach(path -> objects.put(path, JsonNodeFactory.instance.objectNode()));
+        return this;
     }
 
     private void split(String path, JsonNode value) {

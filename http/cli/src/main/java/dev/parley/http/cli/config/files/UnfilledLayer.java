@@ -25,7 +25,7 @@ record UnfilledLayer(String prefix, boolean isCovered) {
         Set<String> profiles = new HashSet<>(listed);
         // A directory that holds only the files of profiles is no evidence that the base files were deleted.
         if (isComplete) {
-            filled.forEach(prefix -> profiles.add(LayerNames.profileOf(prefix)));
+            filled.stream().filter(LayerNames::isLayer).forEach(prefix -> profiles.add(LayerNames.profileOf(prefix)));
         }
         List<UnfilledLayer> unfilled = new ArrayList<>();
         for (String prefix : stored) {
@@ -42,7 +42,8 @@ record UnfilledLayer(String prefix, boolean isCovered) {
     }
 
     String note() {
-        return prefix + " is stored, but has no file; " + (isCovered
+        return prefix + " is stored, but has no file; "
+                + (isCovered
                         ? "--prune-layers deletes it"
                         : "--prune-layers deletes it only if the files name its application and --profiles lists its profile");
     }

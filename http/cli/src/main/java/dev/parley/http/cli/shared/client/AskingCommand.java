@@ -8,6 +8,7 @@ import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.output.WaitNotice;
+import dev.parley.http.cli.shared.terminal.StreamKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +52,7 @@ public abstract class AskingCommand extends PrintingCommand {
     }
 
     /** Sends a PUT with a JSON body. The path must be encoded already. */
-    public NodeAnswer put(String path, ObjectNode body) {
+    public NodeAnswer put(String path, JsonNode body) {
         return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), JSON);
     }
 
@@ -91,6 +92,13 @@ public abstract class AskingCommand extends PrintingCommand {
             }
         } catch (RequestFailure failure) {
             throw FailureMessages.of(failure);
+        }
+    }
+
+    /** Tells a user at a terminal what a change did. Scripts get only the standard output. */
+    public final void report(String sentence) {
+        if (terminal.errKind() == StreamKind.TERMINAL) {
+            note(sentence);
         }
     }
 

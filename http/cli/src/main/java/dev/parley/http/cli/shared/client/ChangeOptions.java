@@ -44,6 +44,15 @@ public final class ChangeOptions {
         return isReview;
     }
 
+    public boolean isEmergency() {
+        return emergency.isGiven();
+    }
+
+    /** For requests that can be neither reviewed nor rolled out. */
+    public EmergencyOption emergency() {
+        return emergency;
+    }
+
     public boolean isStaged() {
         return rollout.fields().isPresent();
     }
@@ -123,9 +132,29 @@ public final class ChangeOptions {
     /** The id of a review looks like a revision, so the user is told that nothing has changed yet. */
     public void noteNextStep(AskingCommand command, JsonNode answer) {
         if (isReview) {
-            command.note(
-                    "nothing changes until the review is approved; approvers can read it with: parley config review show "
-                            + result(answer));
+            command.note(outcome(answer));
+        } else {
+            command.report(outcome(answer));
         }
+    }
+
+    /** Says in a sentence what the response to a change means. */
+    public String outcome(JsonNode answer) {
+        if (isReview) {
+            return "nothing changes until the review is approved; approvers can read it with: parley config review show "
+                    + result(answer);
+        }
+        JsonNode paths = answer.path("paths");
+        String subject = paths.size() > 1
+                ? entries(paths.size())
+                : answer.path("path").asText(paths.path(0).asText("the configuration"));
+        return isStaged()
+                ? "started roll-out " + result(answer) + " of " + subject
+                        + "; to follow it, run: parley config rollout watch " + result(answer)
+                : "changed " + subject + " in revision " + result(answer);
+    }
+
+    public static String entries(long count) {
+        return count + (count == 1 ? " entry" : " entries");
     }
 }

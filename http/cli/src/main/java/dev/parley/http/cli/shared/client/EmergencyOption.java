@@ -36,7 +36,7 @@ public final class EmergencyOption {
         return isGiven() ? url + (url.contains("?") ? "&" : "?") + "emergency=" + Endpoint.encode(reason) : url;
     }
 
-    static CommandFailure explained(CommandFailure failure) {
+    public static CommandFailure explained(CommandFailure failure) {
         return switch (failure.type()) {
             case "frozen", "needs-review", "needs-rollout" ->
                 failure.withAdvice("In an emergency, a user with the \"manage config\" permission can add"

@@ -7,6 +7,9 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
 /** What a node answered that did what it was asked to. */
@@ -30,6 +33,24 @@ public record NodeAnswer(HttpHeaders headers, byte[] body) {
         } catch (IOException malformed) {
             throw new CommandFailure(
                     ExitCode.FAILED, "the response is not JSON; check that the endpoint is a Parley node");
+        }
+    }
+
+    /** The revision that the node read or wrote. */
+    public long revision() {
+        return headers.firstValueAsLong("Parley-Revision")
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.FAILED, "the response has no revision; check that the endpoint is a Parley node"));
+    }
+
+    /** The time on the node's clock, to the second. */
+    public Optional<Instant> date() {
+        try {
+            return header("Date")
+                    .map(DateTimeFormatter.RFC_1123_DATE_TIME::parse)
+                    .map(Instant::from);
+        } catch (DateTimeException malformed) {
+            return Optional.empty();
         }
     }
 }

@@ -5,9 +5,12 @@ import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import java.util.function.Function;
 
 /** Requests the part of a configuration listing that the user may read. JSON output is either complete or refused. */
 public final class ReadableListing {
+    public static final String PARTIAL = "showing only the paths that you may read";
+
     private ReadableListing() {}
 
     /**
@@ -17,28 +20,31 @@ public final class ReadableListing {
     public static NodeAnswer get(
             Endpoint endpoint, Terminal terminal, OutputForm form, String target, String prefix, String items) {
         String unfiltered = target + "&prefix=" + Endpoint.encode(prefix);
-        if (form.isJson()) {
-            // A program would mistake a part of the configuration for the whole.
-            return endpoint.get(terminal, unfiltered);
-        }
-        NodeAnswer answer;
-        try {
-            answer = endpoint.get(terminal, unfiltered + "&readable=true");
-        } catch (CommandFailure failure) {
-            boolean isOlderNode = failure.status() == 400
-                    && failure.problem().path("field").asText().equals("readable");
-            if (isOlderNode) {
-                return endpoint.get(terminal, unfiltered);
-            }
-            throw failure;
-        }
+        NodeAnswer answer = request(form, unfiltered, url -> endpoint.get(terminal, url));
         if (answer.header("Parley-Filtered").isPresent()) {
             if (!prefix.isEmpty() && answer.json().at(items).isEmpty()) {
                 // An empty list would suggest that the prefix is unused. The refusal names the missing permission.
                 return endpoint.get(terminal, unfiltered);
             }
-            terminal.err().println("showing only the paths that you may read");
+            terminal.err().println(PARTIAL);
         }
         return answer;
+    }
+
+    /** Sends the request with {@code readable=true}, unless the output is JSON or the node is too old for that parameter. */
+    public static NodeAnswer request(OutputForm form, String target, Function<String, NodeAnswer> get) {
+        if (form.isJson()) {
+            // A program would mistake a part of the configuration for the whole.
+            return get.apply(target);
+        }
+        try {
+            return get.apply(target + "&readable=true");
+        } catch (CommandFailure failure) {
+            if (failure.status() == 400
+                    && failure.problem().path("field").asText().equals("readable")) {
+                return get.apply(target);
+            }
+            throw failure;
+        }
     }
 }

@@ -164,14 +164,7 @@ final class ConfigFilesCommandTest {
                 applied.at("/plan/unfilled").toString());
         succeeds("plan", all, "--profiles", "prod", "--exit-code");
         failsWithoutAChange(
-                1,
-                "a/prod/ is stored, but no file fills it",
-                "plan",
-                all,
-                "--profiles",
-                "prod",
-                "--prune",
-                "--exit-code");
+                1, "a/prod/ is stored, but has no file", "plan", all, "--profiles", "prod", "--prune", "--exit-code");
 
         succeeds("apply", all, "--profiles", "prod", "--prune-layers");
         assertEquals("{\"a/_base/k\":2,\"a/dev/k\":1,\"application/prod/k\":1,\"other/prod/k\":1}", stored());
@@ -191,7 +184,7 @@ final class ConfigFilesCommandTest {
 
         String notes = config("apply", directory.toString(), "--prune", "--prune-layers")
                 .err();
-        assertTrue(notes.contains("there is no a.schema.json") && notes.contains("no file fills them: b/;"), notes);
+        assertTrue(notes.contains("there is no a.schema.json") && notes.contains("have no files: b/;"), notes);
         assertEquals(before, stored());
     }
 
@@ -303,7 +296,8 @@ final class ConfigFilesCommandTest {
 
         failsWithoutAChange(1, "412", "apply", write("a.yml", "x: 2"), "--if-revision", revision);
         failsWithoutAChange(1, "412", "apply", write("a.yml", "x: 2"), "--if-revision", revision, "--stage", "5%:1m");
-        failsWithoutAChange(64, "above the newest revision", "apply", write("a.yml", "x: 2"), "--if-revision", "999");
+        failsWithoutAChange(
+                64, "later than the current revision", "apply", write("a.yml", "x: 2"), "--if-revision", "999");
     }
 
     @Test
@@ -410,8 +404,8 @@ final class ConfigFilesCommandTest {
         failsWithoutAChange(64, "b.yml, line 1", "apply", all);
         failsWithoutAChange(64, "missing.yml does not exist", "apply", file, all + "/missing.yml");
         failsWithoutAChange(64, "--to takes exactly one file", "apply", all, "--to", "x/");
-        failsWithoutAChange(64, "--prune needs a prefix", "apply", file, "--to", "/", "--prune");
-        failsWithoutAChange(64, "--prune needs a prefix", "apply", file, "--to", "", "--prune");
+        failsWithoutAChange(64, "--prune cannot be combined with --to /", "apply", file, "--to", "/", "--prune");
+        failsWithoutAChange(64, "--prune cannot be combined with --to /", "apply", file, "--to", "", "--prune");
         failsWithoutAChange(64, "a profile must be", "apply", file, "--profiles", "a/b");
         failsWithoutAChange(64, "require --stage", "apply", file, "--silent", "1");
         failsWithoutAChange(64, "--stage must have the form", "apply", file, "--stage", "5%");

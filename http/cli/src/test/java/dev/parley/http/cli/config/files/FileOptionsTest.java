@@ -101,8 +101,8 @@ final class FileOptionsTest {
         dev/a.yml eu/a.json       | ./dev ./eu                              | --folders profile
         a-eu.yml a.eu.json        | ./ --profiles eu                        | would both fill a/eu/
         .env application.yml      | ./ --app a                              | would both fill a/_base/
-        eu/a-dev.yml              | ./ --folders profile --profiles eu,dev  | the folder names the profile eu
-        eu/a.yml                  | ./eu --folders profile                  | has no folder to read
+        eu/a-dev.yml              | ./ --folders profile --profiles eu,dev  | the directory is for the profile eu
+        eu/a.yml                  | ./eu --folders profile                  | has no subdirectory to read
         eu/a.yml                  | ./ --folders env                        | --folders must be
         .env.eu                   | ./.env.eu --app a                       | add its profile to --profiles
         a-eu.schema.json          | ./ --profiles eu                        | a schema applies to all profiles
@@ -122,7 +122,7 @@ final class FileOptionsTest {
         a.json a.Live.json | ./                 | if Live is a profile of a
         a.Live.json        | ./ --profiles live | if Live is a profile of a
         .env .env.live     | ./ --app a         | .env.live is not read
-        appsettings.json   | ./                 | --app names another
+        appsettings.json   | ./                 | another application, add --app
         eu/a.yml           | ./eu --profiles eu | a.yml applies to every profile
         """)
     void aLikelyMistakeGetsAWarning(String files, String line, String warning) throws IOException {
@@ -145,7 +145,7 @@ final class FileOptionsTest {
         assertEquals("a/_base/{A=\"1\", B=\"1/none\", C=\"1/none ${A}\", D=\"${A}\"}", entries("./ --expand"));
 
         write("a.env", "A=${PATH}");
-        assertRefused("./ --expand", "a.env, line 1: a reference must be");
+        assertRefused("./ --expand", "a.env, line 1: a reference must have the form");
         write("a.env", "A=x\n" + "A=${A}${A}\n".repeat(40));
         assertRefused("./ --expand", "the file is larger than 8 MiB");
     }

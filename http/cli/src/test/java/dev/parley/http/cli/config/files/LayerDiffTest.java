@@ -91,10 +91,10 @@ final class LayerDiffTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        {"db":1}                | yml        | db: {pool: 2} | false | db/pool cannot be stored beside p/db; --prune deletes
-        {"db/pool":2}           | yml        | db: 1         | false | db cannot be stored beside p/db/pool; --prune deletes
-        {"db":1}                | yml        | db: {x: {}}   | false | db/x cannot be stored beside p/db; --prune deletes
-        {"h":[1]}               | env        | H_0=2         | false | H_0 cannot be stored beside p/h; --prune deletes
+        {"db":1}                | yml        | db: {pool: 2} | false | db/pool cannot be stored beside p/db; delete that entry first, or run apply with --prune
+        {"db/pool":2}           | yml        | db: 1         | false | db cannot be stored beside p/db/pool; delete that entry first, or run apply with --prune
+        {"db":1}                | yml        | db: {x: {}}   | false | db/x cannot be stored beside p/db; delete that entry first, or run apply with --prune
+        {"h":[1]}               | env        | H_0=2         | false | H_0 cannot be stored beside p/h; delete that entry first, or run apply with --prune
         {"db/s":"SEALEDx"}      | yml        | db: 1         | true  | db cannot be stored beside p/db/s, which is sealed
         {"s":"SEALEDx"}         | yml        | s: changeme   | true  | s would replace the sealed value of p/s
         {"db":{"s":"SEALEDx"}}  | properties | db.s=changeme | true  | db/s would replace the sealed value of p/db/s

@@ -135,7 +135,7 @@ final class ProtectionCommandsTest {
         node.run("admin", "config set a 1}2 --review").assertFails(ExitCode.FAILED, "must be JSON");
         node.run("admin", "config delete orders/prod/po --review").assertFails(ExitCode.FAILED, "nothing to delete");
         node.run("admin", "config rollout start a hello --stage 5%:1h").assertFails(ExitCode.FAILED, "must be JSON");
-        node.run("admin", "config secrets --review").assertFails(ExitCode.USAGE, "need --reseal");
+        node.run("admin", "config secrets --review").assertFails(ExitCode.USAGE, "require --reseal");
         assertContains(
                 "no application has the profile prd", node.output("admin", "config protect --profile prd --json"));
         assertContains(

@@ -1,0 +1,86 @@
+package dev.parley.http.cli.app;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
+import dev.parley.http.cli.config.files.JsonValues;
+import dev.parley.http.cli.config.files.PrefixSchemas;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What refers to an application besides its entries, and the steps that copy or remove it. Does no I/O.
+ *
+ * @param schemas by prefix
+ * @param protections by prefix; those of profiles apply to every application, whatever its name
+ */
+record AppAttachments(
+        String application, Map<String, JsonNode> schemas, Map<String, JsonNode> protections, AppAccess access) {
+    private static final List<String> POLICY_FIELDS =
+            List.of("approvals", "approvers", "except", "staged", "min_duration");
+
+    /** Schemas come before protections, which would refuse them. */
+    List<AppStep> copies(String newName) {
+        List<AppStep> steps = new ArrayList<>();
+        missingCopies(schemas, newName)
+                .forEach((prefix, schema) ->
+                        steps.add(AppStep.put("attach a schema to " + prefix, PrefixSchemas.url(prefix), schema)));
+        missingCopies(Maps.transformValues(protections, AppAttachments::policy), newName)
+                .forEach(
+                        (prefix, policy) -> steps.add(AppStep.put("protect " + prefix, protectionUrl(prefix), policy)));
+        steps.addAll(access.grants(newName));
+        return steps;
+    }
+
+    private static JsonNode policy(JsonNode protection) {
+        return protection.<ObjectNode>deepCopy().retain(POLICY_FIELDS);
+    }
+
+    private Map<String, JsonNode> missingCopies(Map<String, JsonNode> byPrefix, String newName) {
+        Map<String, JsonNode> copies = new TreeMap<>();
+        byPrefix.forEach((prefix, rule) -> {
+            // The prefix "shop-" covers shop-cart, and a rename must not be a way to escape from it.
+            boolean isLeft = (application + "/").startsWith(prefix) && !(newName + "/").startsWith(prefix);
+            if (isOwn(prefix) || isLeft) {
+                String target = newName + (isLeft ? "/" : prefix.substring(application.length()));
+                JsonNode existing =
+                        byPrefix.containsKey(target) ? byPrefix.get(target) : copies.putIfAbsent(target, rule);
+                if (existing != null && !JsonValues.same(existing, rule)) {
+                    throw new CommandFailure(
+                            ExitCode.FAILED,
+                            "the schema or protection of " + prefix + " conflicts with another one for " + target
+                                    + "; remove one of the two");
+                }
+            }
+        });
+        return copies;
+    }
+
+    /** Other roles come last, because the user may need one of them for the earlier steps. */
+    List<AppStep> removals(boolean deletesUsers) {
+        List<AppStep> steps = new ArrayList<>(access.ownRoleRemovals(deletesUsers));
+        protections.keySet().stream()
+                .filter(this::isOwn)
+                .forEach(prefix ->
+                        steps.add(AppStep.delete("remove the protection of " + prefix, protectionUrl(prefix))));
+        schemas.keySet().stream()
+                .filter(this::isOwn)
+                .forEach(prefix ->
+                        steps.add(AppStep.delete("remove the schema of " + prefix, PrefixSchemas.url(prefix))));
+        steps.addAll(access.revocations());
+        return steps;
+    }
+
+    private boolean isOwn(String prefix) {
+        return prefix.startsWith(application + "/");
+    }
+
+    private static String protectionUrl(String prefix) {
+        return "/v1/config-protections?prefix=" + Endpoint.encode(prefix);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.parley.http.cli.app;
+
+import dev.parley.http.cli.config.release.HistoryCursor;
+import dev.parley.http.cli.config.release.ReleasePlan;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** {@code parley app delete}. */
+@Command(
+        name = "delete",
+        aliases = {"del", "rm", "remove"},
+        description =
+                "Deletes an application's configuration, schemas, users and roles. Its keys, locks and history are kept. Prints the revision of the release.")
+final class DeleteAppCommand extends WholeAppCommand {
+    @Override
+    public void run() {
+        requireOrdinaryName(application);
+        NodeAnswer entries = readEntries(application);
+        ReleasePlan plan =
+                ReleasePlan.ofEntries(entries.revision(), List.of(application + "/"), deletions(entries.json()));
+        List<AppStep> removals = readAttachments().removals(true);
+        if (plan.isEmpty()
+                && removals.isEmpty()
+                && HistoryCursor.open(this, "prefix=" + application + "/").revision() == 0) {
+            throw noSuchApplication();
+        }
+        requireNoInstances("stop the instances first");
+        warnOfHooks();
+        if (check(plan, descriptions(removals))) {
+            publish(plan, "Delete the application " + application);
+            cleanUp(plan, true);
+        }
+    }
+}

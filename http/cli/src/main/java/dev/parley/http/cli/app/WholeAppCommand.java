@@ -1,0 +1,185 @@
+package dev.parley.http.cli.app;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.config.files.PrefixSchemas;
+import dev.parley.http.cli.config.release.PlannedCommand;
+import dev.parley.http.cli.config.release.ReleasePlan;
+import dev.parley.http.cli.config.release.ReleasePlan.Difference;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * What renaming and deleting an application share. The entries change in one release, and nothing else is removed until that release has
+ * been committed. Every other step is derived from the current state, so a second run continues where the first one stopped.
+ */
+abstract class WholeAppCommand extends PlannedCommand {
+    @Parameters(index = "0", paramLabel = "<name>", description = "The name of the application.")
+    String application = "";
+
+    @Option(names = "--force", description = "Proceed even if instances are connected. They lose their configuration.")
+    boolean force;
+
+    static void requireOrdinaryName(String name) {
+        requireApplication(name);
+        if (name.equals(LayerNames.SHARED)) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "the name " + name + " is reserved for the layers that all applications share");
+        }
+    }
+
+    final NodeAnswer readEntries(String name) {
+        NodeAnswer entries = get("/v1/config?prefix=" + name + "/");
+        // A roll-out that only adds entries would not conflict with the release, and would bring the application back.
+        for (JsonNode rollout : get("/v1/config-rollouts").json().path("items")) {
+            if (List.of("running", "paused").contains(rollout.path("state").asText())
+                    && rollout.path("paths").valueStream().anyMatch(path -> path.asText()
+                            .startsWith(name + "/"))) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "roll-out " + rollout.path("id").asText() + " is changing " + name
+                                + "; wait for it to end, or abort it");
+            }
+        }
+        return entries;
+    }
+
+    static List<Difference> deletions(JsonNode entries) {
+        return entries.propertyStream()
+                .map(entry -> new Difference(entry.getKey(), entry.getValue(), ReleasePlan.ABSENT))
+                .toList();
+    }
+
+    final CommandFailure noSuchApplication() {
+        return new CommandFailure(ExitCode.FAILED, "there is no application named " + application);
+    }
+
+    /** @param advice how to proceed without harming the instances */
+    final void requireNoInstances(String advice) {
+        Optional<String> objection = force ? Optional.empty() : connectedInstance();
+        if (objection.isPresent()) {
+            String message = objection.get() + "; " + advice + ", or add --force";
+            if (!onlyPlans) {
+                throw new CommandFailure(ExitCode.FAILED, message);
+            }
+            warn(message);
+        }
+    }
+
+    private Optional<String> connectedInstance() {
+        String after = "";
+        while (true) {
+            JsonNode page = get("/v1/config-instances/" + application + "?limit=1000" + after)
+                    .json();
+            for (JsonNode instance : page.path("items")) {
+                if (!instance.path("state").asText().equals("gone")) {
+                    return Optional.of(application + " still has connected instances, such as "
+                            + Fields.cell(instance.path("client")));
+                }
+            }
+            if (!page.path("unreachable").isEmpty()) {
+                return Optional.of(application + " may have instances on nodes that did not respond ("
+                        + Fields.cell(page.path("unreachable")) + ")");
+            }
+            if (!page.path("more").asBoolean()) {
+                return Optional.empty();
+            }
+            after = "&after=" + Endpoint.encode(page.path("next").asText());
+        }
+    }
+
+    final AppAttachments readAttachments() {
+        Map<String, JsonNode> protections = new TreeMap<>();
+        get("/v1/config-protections")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(item -> item.has("prefix"))
+                .forEach(item -> protections.put(item.path("prefix").asText(), item));
+        return new AppAttachments(application, PrefixSchemas.read(this, prefix -> true), protections, readAccess());
+    }
+
+    private AppAccess readAccess() {
+        if (get("/v1/access").json().path("mode").asText().equals("enforce")
+                && !get("/v1/access/check?permission=" + Endpoint.encode("read access *"))
+                        .json()
+                        .path("allowed")
+                        .asBoolean()) {
+            warn(
+                    "users and roles are not changed, because you may not read all of them; an administrator can repeat this command to update them");
+            return new AppAccess(application, MissingNode.getInstance(), MissingNode.getInstance());
+        }
+        return new AppAccess(
+                application,
+                get("/v1/access/roles").json(),
+                get("/v1/access/users").json());
+    }
+
+    /** A hook runs as the user who last saved it, so only its owner should change it. */
+    final void warnOfHooks() {
+        readIfAllowed("/v1/hooks")
+                .path("hooks")
+                .valueStream()
+                .filter(hook -> (hook.path("prefix").asText() + "/").startsWith(application + "/"))
+                .forEach(hook -> warn("the hook " + hook.path("id").asText() + " still watches "
+                        + hook.path("prefix").asText() + "; update or delete it with parley hook"));
+    }
+
+    private JsonNode readIfAllowed(String url) {
+        try {
+            return get(url).json();
+        } catch (CommandFailure failure) {
+            if (failure.status() != 403) {
+                throw failure;
+            }
+            return MissingNode.getInstance();
+        }
+    }
+
+    static List<String> descriptions(List<AppStep> steps) {
+        return steps.stream().map(AppStep::description).toList();
+    }
+
+    /** Removes what referred to the application, unless its entries are still waiting for a review or a roll-out. */
+    final void cleanUp(ReleasePlan published, boolean deletesUsers) {
+        List<AppStep> removals = readAttachments().removals(deletesUsers);
+        if (published.isEmpty() || !change.isDeferred()) {
+            take(removals);
+        } else if (!removals.isEmpty()) {
+            note(
+                    "once the change has taken effect, repeat this command to remove the roles, schemas and protections of "
+                            + application);
+        }
+    }
+
+    final void take(List<AppStep> steps) {
+        for (AppStep step : steps) {
+            try {
+                if (step.isProtected()) {
+                    change.emergency().send(step.url(), url -> send(step, url));
+                } else {
+                    send(step, step.url());
+                }
+            } catch (CommandFailure failure) {
+                throw failure.withMessage("could not " + step.description() + ": " + failure.getMessage())
+                        .withAdvice(
+                                "The earlier steps remain in effect. Fix the cause, and repeat the command to continue.");
+            }
+            note("done: " + step.description());
+        }
+    }
+
+    private NodeAnswer send(AppStep step, String url) {
+        return step.body().map(body -> put(url, body)).orElseGet(() -> delete(url));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/**
+ * Seals the secrets of an export again, so that applying the export never stores them as plain text. The <em>location</em> of a secret is
+ * the path of its entry, followed by the keys and indexes that lead to the secret inside the value.
+ */
+final class OpenedSecrets {
+    private OpenedSecrets() {}
+
+    /** The scalars in a value by their locations. */
+    static Map<String, JsonNode> scalars(String path, JsonNode value) {
+        Map<String, JsonNode> scalars = new HashMap<>();
+        replace(path, value, (location, scalar) -> scalars.computeIfAbsent(location, absent -> scalar));
+        return scalars;
+    }
+
+    private static JsonNode replace(
+            String location, JsonNode value, BiFunction<String, JsonNode, JsonNode> replacement) {
+        if (value.isObject()) {
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            value.forEachEntry((key, member) ->
+                    copy.set(key, replace(location + "/" + PropertyNames.escape(key), member, replacement)));
+            return copy;
+        }
+        if (value.isArray()) {
+            ArrayNode copy = JsonNodeFactory.instance.arrayNode();
+            value.forEach(element -> copy.add(replace(location + "/" + copy.size(), element, replacement)));
+            return copy;
+        }
+        return replacement.apply(location, value);
+    }
+
+    static JsonNode open(AskingCommand command, String path, long revision) {
+        return command.get("/v1/config-secrets/" + Endpoint.encodeName(path) + "?revision=" + revision)
+                .json();
+    }
+
+    /** Each sealing gives a different text, so a secret that has not changed keeps the text that is stored at the revision. */
+    static void seal(
+            AskingCommand command,
+            Set<String> locations,
+            FileLayer layer,
+            Map<String, JsonNode> stored,
+            long revision) {
+        Map<String, JsonNode> sealed = new HashMap<>();
+        Map<String, JsonNode> opened = new HashMap<>();
+        stored.forEach((entry, value) -> {
+            String path = layer.prefix() + entry;
+            Map<String, JsonNode> secrets = Maps.filterValues(scalars(path, value), SealedText::occursIn);
+            if (LayerNames.isLayer(layer.prefix()) && secrets.keySet().stream().anyMatch(locations::contains)) {
+                sealed.putAll(secrets);
+                opened.putAll(scalars(path, open(command, path, revision)));
+            }
+        });
+        layer.replaceValues(value -> replace(layer.prefix() + value.path(), value.value(), (location, scalar) -> {
+            if (!locations.contains(location) || SealedText.occursIn(scalar)) {
+                return scalar;
+            }
+            if (sealed.containsKey(location) && scalar.equals(opened.get(location))) {
+                return sealed.get(location);
+            }
+            ObjectNode request = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("layer", SealedText.layerOf(location).orElse(""))
+                    .put("value", scalar.asText());
+            return command.post("/v1/config-seals", request).json().path("sealed");
+        }));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.parley.http.cli.config.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Reads and writes the schemas of prefixes, which are not entries and so cannot be part of a release. */
+public final class PrefixSchemas {
+    private PrefixSchemas() {}
+
+    /** The stored schemas with the selected prefixes, as far as the user may read them. */
+    public static Map<String, JsonNode> read(AskingCommand command, Predicate<String> isSelected) {
+        Map<String, JsonNode> schemas = new TreeMap<>();
+        command.get("/v1/config-schemas")
+                .json()
+                .path("items")
+                .valueStream()
+                .map(item -> item.path("prefix").asText())
+                .filter(isSelected)
+                .forEach(prefix -> schemas.put(prefix, command.get(url(prefix)).json()));
+        return schemas;
+    }
+
+    public static String url(String prefix) {
+        return "/v1/config-schemas/" + Endpoint.encode(prefix);
+    }
+
+    /** The schemas of an export that differ from the stored ones. */
+    static List<SchemaChange> changes(AskingCommand command, Map<String, JsonNode> wanted) {
+        Map<String, JsonNode> stored = wanted.isEmpty() ? Map.of() : read(command, wanted::containsKey);
+        return wanted.entrySet().stream()
+                .flatMap(schema -> SchemaChange.of(
+                        schema.getKey(),
+                        stored.get(schema.getKey()),
+                        new FileSet.Schema(ExportManifest.NAME, schema.getValue()))
+                        .stream())
+                .toList();
+    }
+}

@@ -1,0 +1,169 @@
+package dev.parley.http.cli.config.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.config.protection.ReviewText;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ReadableListing;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code parley config history}. */
+@Command(
+        name = "history",
+        description =
+                "Shows who changed what, when and why. The newest change comes first, and each line begins with the revision of its release, which parley config undo takes.")
+public final class ConfigHistoryCommand extends AskingCommand {
+    private static final int LIMIT_DEFAULT = 100;
+    private static final int LIMIT_WITH_SINCE = 10_000;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "<count>",
+            description =
+                    "Print at most this many changes, without splitting a release. Default: 100, or 10,000 with --since.")
+    Optional<Integer> limit = Optional.empty();
+
+    @Option(
+            names = "--since",
+            converter = OneLine.class,
+            paramLabel = "<time>",
+            description = "Print only the changes since this time: " + TimeArgument.FORMS + ".")
+    Optional<String> since = Optional.empty();
+
+    @Option(
+            names = "--app",
+            converter = OneLine.class,
+            paramLabel = "<application>",
+            description = "Print the changes to this application and to the shared layers that it inherits.")
+    Optional<String> application = Optional.empty();
+
+    @Option(
+            names = {"--profile", "--profiles"},
+            converter = OneLine.class,
+            split = ",",
+            paramLabel = "<profile>",
+            description = "With --app, print only the changes to the layers that these profiles read.")
+    List<String> profiles = new ArrayList<>();
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "<prefix>",
+            description = "Print only the paths with this prefix. Default: all paths.")
+    String prefix = "";
+
+    @Override
+    public void run() {
+        int count = limit.orElse(since.isPresent() ? LIMIT_WITH_SINCE : LIMIT_DEFAULT);
+        requireCount("--limit", count);
+        List<JsonNode> items = merge(prefixes().stream().map(this::open).toList(), count);
+        List<String> columns = new ArrayList<>(List.of("revision", "at", "type", "path", "author"));
+        // Most histories have no reviews or emergencies, and their tables need no columns for them.
+        Stream.of("approved_by", "emergency")
+                .filter(field -> items.stream().anyMatch(item -> item.has(field)))
+                .forEach(columns::add);
+        columns.addAll(List.of("comment", "state", "value"));
+        print(items, Listing.table(ConfigHistoryCommand::line, columns.toArray(String[]::new)));
+        application
+                .filter(name -> items.stream()
+                        .noneMatch(item -> item.path("path").asText().startsWith(name + "/")))
+                .ifPresent(name -> note("this part of the history has no changes below " + name + "/"));
+    }
+
+    private List<String> prefixes() {
+        if (application.isEmpty()) {
+            if (!profiles.isEmpty()) {
+                throw new CommandFailure(ExitCode.USAGE, "--profile requires --app");
+            }
+            return List.of(prefix);
+        }
+        if (!prefix.isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "give either a prefix or --app, not both");
+        }
+        PlannedCommand.requireApplication(application.get());
+        return profiles.isEmpty()
+                ? Stream.of(LayerNames.SHARED + "/", application.get() + "/")
+                        .distinct()
+                        .toList()
+                : LayerNames.prefixes(List.of(application.get()), profiles);
+    }
+
+    private HistoryCursor open(String selected) {
+        String scope = "prefix=" + Endpoint.encode(selected);
+        boolean isInherited = application.isPresent()
+                && (selected.startsWith(LayerNames.SHARED + "/") || selected.endsWith("/" + LayerNames.BASE + "/"));
+        // A user who may read nothing of what the application inherits still gets the application's own history.
+        return new HistoryCursor(
+                this,
+                scope,
+                isInherited
+                        ? ReadableListing.request(form, HistoryCursor.PAGES + "&" + scope, this::get)
+                        : ReadableListing.get(endpoint, terminal, form, HistoryCursor.PAGES, selected, "/items"));
+    }
+
+    private List<JsonNode> merge(List<HistoryCursor> cursors, int count) {
+        Instant oldest = since.map(time -> cursors.getFirst().resolve(time, "--since must be"))
+                .orElse(Instant.MIN);
+        List<JsonNode> items = new ArrayList<>();
+        while (true) {
+            long revision =
+                    cursors.stream().mapToLong(HistoryCursor::revision).max().orElseThrow();
+            List<JsonNode> release = cursors.stream()
+                    .flatMap(cursor -> cursor.take(revision).stream())
+                    .toList();
+            if (release.isEmpty() || HistoryCursor.timeOf(release).isBefore(oldest)) {
+                long completeSince = cursors.stream()
+                        .mapToLong(HistoryCursor::completeSince)
+                        .max()
+                        .orElseThrow();
+                if (since.isPresent() && revision < completeSince) {
+                    note("changes before revision " + completeSince
+                            + " may be missing, because the history no longer has all of them");
+                }
+                return items;
+            }
+            if (!items.isEmpty() && items.size() + release.size() > count) {
+                since.ifPresent(time -> note("there are more changes since " + time + "; raise --limit to see them"));
+                return items;
+            }
+            items.addAll(release);
+        }
+    }
+
+    private static String line(JsonNode item) {
+        if (item.path("type").asText().equals("rollout")) {
+            return item.path("revision") + "  " + item.path("at").asText() + "  "
+                    + item.path("path").asText() + " in roll-out "
+                    + item.path("rollout").asText() + ": "
+                    + item.path("state").asText() + ", stage " + item.path("stage")
+                    + words("  ", item.path("reason")) + authorization(item);
+        }
+        boolean put = item.path("type").asText().equals("put");
+        return item.path("revision") + "  " + item.path("at").asText() + "  "
+                + item.path("path").asText() + (put ? " = " + item.path("value") : " deleted")
+                + words("  by ", item.path("author")) + words("  ", item.path("comment")) + authorization(item);
+    }
+
+    private static String authorization(JsonNode item) {
+        // The history shows the author of a roll-out only here, beside its approvers or its emergency.
+        String author = item.path("type").asText().equals("rollout") ? words("  by ", item.path("author")) : "";
+        return ReviewText.authorization(item)
+                .map(text -> author + "  (" + text + ")")
+                .orElse("");
+    }
+
+    private static String words(String before, JsonNode text) {
+        return text.isMissingNode() ? "" : before + text.asText();
+    }
+}

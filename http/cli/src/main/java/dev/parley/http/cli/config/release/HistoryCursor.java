@@ -1,0 +1,84 @@
+package dev.parley.http.cli.config.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** Walks through the history of a path or prefix, newest first, and fetches further pages as they are needed. */
+public final class HistoryCursor {
+    static final String PAGES = "/v1/config-history?limit=100";
+
+    private final AskingCommand command;
+    private final String target;
+    private final Instant now;
+    private final Deque<JsonNode> items = new ArrayDeque<>();
+    private long next;
+    private long completeSince;
+
+    /** @param scope the encoded parameter {@code path} or {@code prefix}, with which the first page was requested */
+    HistoryCursor(AskingCommand command, String scope, NodeAnswer firstPage) {
+        this.command = command;
+        target = PAGES + "&" + scope + (firstPage.header("Parley-Filtered").isPresent() ? "&readable=true" : "");
+        now = firstPage.date().orElseGet(Instant::now);
+        add(firstPage.json());
+    }
+
+    public static HistoryCursor open(AskingCommand command, String scope) {
+        return new HistoryCursor(command, scope, command.get(PAGES + "&" + scope));
+    }
+
+    private void add(JsonNode page) {
+        page.path("items").forEach(items::add);
+        next = page.path("next").asLong();
+        completeSince = page.path("complete_since").asLong();
+    }
+
+    /** The revision of the next item; 0 at the end of the history. */
+    public long revision() {
+        while (items.isEmpty() && next > 0) {
+            add(command.get(target + "&before=" + next).json());
+        }
+        return items.isEmpty() ? 0 : items.element().path("revision").asLong();
+    }
+
+    /** Removes and returns the items of a revision, if they come next. */
+    List<JsonNode> take(long revision) {
+        List<JsonNode> taken = new ArrayList<>();
+        while (!items.isEmpty() && items.element().path("revision").asLong() == revision) {
+            taken.add(items.remove());
+        }
+        return taken;
+    }
+
+    /** Changes before this revision may be missing from the history. */
+    long completeSince() {
+        return completeSince;
+    }
+
+    /**
+     * Counts an age back from the node's time, because the times in the history do not come from this machine's clock.
+     *
+     * @param rule begins the message for a malformed argument
+     */
+    Instant resolve(String time, String rule) {
+        Instant resolved = TimeArgument.parse(time, now, ZoneId.systemDefault())
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.USAGE, rule + " " + TimeArgument.FORMS + ", but was '" + time + "'"));
+        if (resolved.isAfter(now.plusSeconds(60))) {
+            throw new CommandFailure(ExitCode.USAGE, resolved + " is in the future; the node's time is " + now);
+        }
+        return resolved;
+    }
+
+    static Instant timeOf(List<JsonNode> revision) {
+        return Instant.parse(revision.getFirst().path("at").asText());
+    }
+}

@@ -1,0 +1,42 @@
+package dev.parley.http.cli.shared.terminal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.function.Supplier;
+import picocli.CommandLine.Option;
+
+/** Asks a user at a terminal before a far-reaching change. A script is never asked. */
+public final class Confirmation {
+    private static final int ANSWER_CHARS_MAX = 1_000;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation at a terminal.")
+    private boolean isGiven;
+
+    /** @throws CommandFailure unless the user agrees */
+    public void require(Terminal terminal, Supplier<String> question) {
+        if (isGiven || terminal.inKind() != StreamKind.TERMINAL || terminal.errKind() != StreamKind.TERMINAL) {
+            return;
+        }
+        terminal.err().print(question.get() + " [y/N] ");
+        terminal.err().flush();
+        if (!readLine(terminal.in()).strip().matches("(?i)y|yes")) {
+            throw new CommandFailure(ExitCode.FAILED, "canceled; nothing was changed");
+        }
+    }
+
+    private static String readLine(InputStream in) {
+        var line = new StringBuilder();
+        try {
+            for (int next = in.read();
+                    next >= 0 && next != '\n' && line.length() < ANSWER_CHARS_MAX;
+                    next = in.read()) {
+                line.append((char) next);
+            }
+        } catch (IOException failure) {
+            throw new CommandFailure(ExitCode.FAILED, "cannot read your answer: " + FileFailure.sentence(failure));
+        }
+        return line.toString();
+    }
+}

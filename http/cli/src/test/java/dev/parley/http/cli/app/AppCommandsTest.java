@@ -1,0 +1,141 @@
+package dev.parley.http.cli.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.cli.fixture.ProtectedNode;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Renaming and deleting the application {@code shop}, which has a secret, both kinds of schemas, a user and a team. */
+final class AppCommandsTest {
+
+    @TempDir
+    Path directory;
+
+    private ProtectedNode node;
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private String admin(String line) {
+        return node.output("admin", line);
+    }
+
+    private void assertRefused(String user, String line, String message) {
+        node.run(user, line).assertFails(ExitCode.FAILED, message);
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new ProtectedNode(directory);
+        admin("config unprotect --profile prod");
+        admin("config set shop/prod/password --secret");
+        admin("config set shop/_schema {\"required\":[\"password\"]}");
+        admin("config schema set shop/*/pool {\"type\":\"integer\"}");
+        admin("app new shop --profile prod --out " + directory.resolve("instance"));
+        node.addLimitedUser("team", "read config shop/*", "write config@prod shop/*");
+    }
+
+    private void assertRenamed() {
+        assertEquals("", admin("config list shop/"));
+        assertEquals("store/_schema\nstore/prod/password", node.output("team", "config list store/"));
+        assertEquals("hunter2", node.output("instance", "config get store/prod/password --secret"));
+        assertEquals("store/*/pool", admin("config schema list"));
+        assertFalse(admin("role list --json").contains("shop"));
+    }
+
+    @Test
+    void aRenameKeepsTokensWorkingAndADeletionRevokesThem() {
+        admin("user put ann app-shop.prod");
+        admin("app new store-api --out " + directory.resolve("neighbour"));
+        node.output("neighbour", "config set store-api/prod/n 1");
+        long before = node.server().revision();
+        admin("app rename shop store --plan");
+        node.runAtTerminal("admin", "app delete shop", "n\n").assertFails(ExitCode.FAILED, "delete the user shop.prod");
+        assertEquals(before, node.server().revision());
+
+        admin("app rename shop store");
+        admin("app rename shop store");
+        assertRenamed();
+
+        admin("app delete store");
+        admin("app delete store");
+        assertEquals("store-api/prod/n", admin("config list store"));
+        assertEquals("", admin("config schema list"));
+        assertRefused("instance", "config list", "401");
+        assertTrue(admin("user list --json").contains("\"ann\""));
+        assertEquals("1", node.output("neighbour", "config get store-api/prod/n"));
+    }
+
+    @Test
+    void aProtectedRenameRemovesNothingUntilItIsApprovedAndASecondRunFinishesIt() {
+        admin("config protect --prefix shop/prod/");
+        long before = node.server().revision();
+        assertRefused("admin", "app rename shop store", "--review");
+        assertEquals(before, node.server().revision());
+
+        String review = admin("app rename shop store --review");
+        assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
+        admin("user put lead root");
+        node.output("lead", "config review approve " + review);
+        assertRefused("admin", "app rename shop orders", "there is no application named shop");
+        admin("app rename shop store");
+
+        assertRenamed();
+        assertEquals("prefix store/prod/: 1 approval", admin("config protections"));
+    }
+
+    @Test
+    void connectedInstancesCanSwitchOneByOne() throws IOException {
+        String read = "/v1/config-apps/shop?profiles=prod&client=web-1";
+        String etag =
+                node.server().get(read, node.header("admin")).header("ETag").orElseThrow();
+        try (Socket poll = node.server().connect()) {
+            poll.getOutputStream()
+                    .write(String.join(
+                                    "\r\n",
+                                    "GET " + read + " HTTP/1.1",
+                                    "Host: 127.0.0.1",
+                                    node.header("admin"),
+                                    "Prefer: wait=300",
+                                    "If-None-Match: " + etag,
+                                    "\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
+            assertRefused("admin", "app rename shop store", "web-1");
+            assertRefused("admin", "app delete shop", "web-1");
+
+            admin("app rename shop store --keep");
+            assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
+            admin("app delete shop --force");
+        }
+        assertRenamed();
+    }
+
+    @Test
+    void aRefusedCommandLeavesTheApplicationAlone() {
+        assertRefused("admin", "app rename shop orders", "already exists");
+        assertRefused("admin", "app delete shpo", "no application named shpo");
+        assertRefused("dev", "app rename shop store", "read secret shop/prod/*");
+        admin("config set shop/prod/a/b 1");
+        admin("config set shop/prod/a.b 2");
+        assertRefused("admin", "app rename shop store", "define the same name");
+        admin("config freeze --profile prod");
+        assertRefused("admin", "app delete shop", "frozen");
+        admin("config unfreeze --profile prod");
+        assertRefused(
+                "admin", "app delete shop", "roll-out " + admin("config set shop/prod/added 1 --stage zone=a:1h"));
+
+        assertEquals("hunter2", node.output("instance", "config get shop/prod/password --secret"));
+    }
+}
