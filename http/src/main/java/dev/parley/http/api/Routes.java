@@ -1,6 +1,5 @@
 package dev.parley.http.api;
 
-import dev.parley.http.api.config.OpenSecretResource;
 import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.coordination.config.ConfigNotifier;
 import dev.parley.coordination.config.ConfigProposer;
@@ -51,6 +50,7 @@ import dev.parley.http.api.config.ConfigSealResource;
 import dev.parley.http.api.config.ConfigTrialResource;
 import dev.parley.http.api.config.DigestReads;
 import dev.parley.http.api.config.InstanceRegistry;
+import dev.parley.http.api.config.OpenSecretResource;
 import dev.parley.http.api.console.ConsoleResource;
 import dev.parley.http.api.gossip.ChannelResource;
 import dev.parley.http.api.gossip.ChatPage;
@@ -87,7 +87,7 @@ import dev.parley.http.api.route.Protocol;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.secret.SecretHealth;
-import dev.parley.http.api.config.SecretListResource;
+import dev.parley.http.api.secret.SecretListResource;
 import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.api.signin.SessionResource;
 import dev.parley.http.api.signin.SignInResource;
@@ -206,7 +206,7 @@ public final class Routes implements Protocol {
                 new ConfigAppResource(applicationReads),
                 new ConfigSealResource(config.sealingKeys(), node.environment().secrets()),
                 new SecretListResource(config.sealingKeys()),
- new OpenSecretResource(config.sealingKeys()),
+                new OpenSecretResource(config.sealingKeys()),
                 new ConfigHistoryResource(),
                 new ConfigProposalResource(),
                 new ConfigRolloutResource(configChanges, node.healthQueries()),

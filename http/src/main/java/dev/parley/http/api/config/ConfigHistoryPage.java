@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;

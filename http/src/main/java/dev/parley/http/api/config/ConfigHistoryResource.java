@@ -4,6 +4,7 @@ import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;

@@ -3,6 +3,7 @@ package dev.parley.http.api.config;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;

@@ -1,11 +1,10 @@
 package dev.parley.http.api.watch;
 
-import dev.parley.http.api.config.ReadableFilter;
-import dev.parley.store.data.Key;
-import java.util.List;
+import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
@@ -15,6 +14,7 @@ import dev.parley.store.watch.WatchCursor.Step;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /** The changes of keys, one revision a message. */

@@ -1,12 +1,12 @@
 package dev.parley.http.api.watch;
 
-import dev.parley.http.api.config.ReadableFilter;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 public final class WatchResource implements Resource {
     private static final List<String> PARAMETERS = parameters(WatchedRange.PARAMETERS);
     private static final List<String> CONFIG_PARAMETERS = Stream.concat(
-                    parameters(WatchedRange.CONFIG_PARAMETERS).stream(), Stream.of(ConfigClients.PARAMETER, ReadableFilter.PARAMETER))
+                    parameters(WatchedRange.CONFIG_PARAMETERS).stream(),
+                    Stream.of(ConfigClients.PARAMETER, ReadableFilter.PARAMETER))
             .toList();
 
     private final WatchService desk;
@@ -103,9 +104,13 @@ public final class WatchResource implements Resource {
         if (initial && (wait.isPresent() || params.has("from"))) {
             throw Problem.parameter("initial", "initial is for a stream that begins now, without from.");
         }
-        if (config && params.flag(ReadableFilter.PARAMETER) && (initial || ConfigClients.client(request, params).isPresent())) {
+        if (config
+                && params.flag(ReadableFilter.PARAMETER)
+                && (initial || ConfigClients.client(request, params).isPresent())) {
             // Both are meant for programs, which must not run with a part of their configuration.
-            throw Problem.parameter(ReadableFilter.PARAMETER, "The parameter readable cannot be combined with initial or with a client's name.");
+            throw Problem.parameter(
+                    ReadableFilter.PARAMETER,
+                    "The parameter readable cannot be combined with initial or with a client's name.");
         }
         WatchService seen = desk.on(config ? clients.seenBy(request, params, request.replica()) : request.replica());
         try (OpenRead read = ReadLevel.of(params).beginning(from.isPresent()).open(seen.replica())) {
@@ -114,11 +119,12 @@ public final class WatchResource implements Resource {
                     && (from.isPresent() || events.withPrevious())
                     && !request.caller().may(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
             var readable = ReadableFilter.of(request.caller(), params, range.range());
- WatchFeed feed = new KeyFeed(
-                    new WatchCursor(watch, start(read, from)),
-                    events,
-                    seen.replica() == request.replica(),
-                    needsRedaction ? Optional.of(new HistoryRedactor(request.caller())) : Optional.empty()).filteredBy(readable);
+            WatchFeed feed = new KeyFeed(
+                            new WatchCursor(watch, start(read, from)),
+                            events,
+                            seen.replica() == request.replica(),
+                            needsRedaction ? Optional.of(new HistoryRedactor(request.caller())) : Optional.empty())
+                    .filteredBy(readable);
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();

@@ -1,20 +1,19 @@
-package dev.parley.http.api.config;
+package dev.parley.http.api.secret;
 
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.secret.StoredSecret;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
-import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import io.javalin.http.Context;
@@ -38,7 +37,8 @@ public final class SecretListResource implements Resource {
 
     private Answer list(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(List.of("prefix", ReadableFilter.PARAMETER, "consistency", "min_revision", "timeout"));
+        Params params =
+                request.params(List.of("prefix", ReadableFilter.PARAMETER, "consistency", "min_revision", "timeout"));
         KeyRange range = KeyRange.prefix(params.bound("prefix").orElse(Bytes.EMPTY));
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             var filter = ReadableFilter.of(request.caller(), params, range);
@@ -46,7 +46,11 @@ public final class SecretListResource implements Resource {
             json.name("revision").number(read.revision()).name("keys").array();
             keys.ids().forEach(json::text);
             json.endArray().name("items").array();
-            StoredSecret.forEach(read.view(), range, secret -> { if (filter.includes(secret.path())) { write(json, secret); } });
+            StoredSecret.forEach(read.view(), range, secret -> {
+                if (filter.includes(secret.path())) {
+                    write(json, secret);
+                }
+            });
             return filter.mark(read.mark(Answer.json(200, json.endArray().end())));
         }
     }

@@ -1,7 +1,6 @@
-package dev.parley.http.api.config;
+package dev.parley.http.api.read;
 
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
@@ -53,7 +52,7 @@ public record ReadableFilter(Caller caller, boolean isPartial) {
     }
 
     /** Returns the read with its scans filtered. */
-    OpenRead apply(OpenRead read) {
+    public OpenRead apply(OpenRead read) {
         return isPartial ? read.through(entries -> new FilteredView(this, entries)) : read;
     }
 
