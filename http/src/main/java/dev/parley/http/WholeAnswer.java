@@ -28,7 +28,7 @@ public final class WholeAnswer {
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof IOException broken ? broken : new IOException(failure.getCause());
         } catch (TimeoutException silence) {
-            throw new HttpTimeoutException("no whole answer within " + time.toMillis() + " ms");
+            throw new HttpTimeoutException("no complete response within " + time.toMillis() + " ms");
         } finally {
             answer.cancel(true);
         }

@@ -13,13 +13,13 @@ record Clash(Kind kind, Property.Source stronger, Property.Source weaker) {
         String first = stronger.location();
         String second = weaker.location();
         if (stronger.rank() == weaker.rank()) {
-            return first + " and " + second + " have different values, but are one "
-                    + (kind == Kind.VARIABLE ? "variable in capitals." : "property for Spring.");
+            return first + " and " + second + " have different values, but map to the same "
+                    + (kind == Kind.VARIABLE ? "upper-case environment variable." : "Spring property.");
         }
         return first + " overrides " + second
                 + switch (kind) {
-                    case SHAPE -> " in JSON and YAML trees; flat forms keep both.";
-                    case VARIABLE -> " as a variable; JSON and YAML keep both.";
+                    case SHAPE -> " in JSON and YAML trees; flat formats keep both.";
+                    case VARIABLE -> " as an environment variable; JSON and YAML keep both.";
                     case SPRING_PROPERTY -> " for Spring and in properties files; JSON and YAML keep both.";
                 };
     }

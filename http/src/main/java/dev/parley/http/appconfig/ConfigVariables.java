@@ -125,7 +125,8 @@ public final class ConfigVariables {
     public static int requirePassable(String name, String value, Charset charset) {
         if (!charset.newEncoder().canEncode(value)) {
             throw new UnrepresentableConfig(
-                    "The variable " + name + " has a character that the locale's encoding " + charset + " lacks.",
+                    "The variable " + name + " contains a character that the locale's encoding " + charset
+                            + " cannot represent.",
                     false);
         }
         int bytes = (name + "=" + value).getBytes(charset).length + 1;

@@ -43,7 +43,8 @@ public record DeliveryCheck(List<String> problems, List<String> warnings) {
                     + ConfigVariables.requirePassable(variable.getKey(), variable.getValue(), StandardCharsets.UTF_8);
         }
         if (bytes > ENVIRONMENT_BYTES_MAX) {
-            throw new UnrepresentableConfig("The variables are larger than 1 MiB together; use --file.", true);
+            throw new UnrepresentableConfig(
+                    "The environment variables are larger than 1 MiB in total; use --file.", true);
         }
     }
 }

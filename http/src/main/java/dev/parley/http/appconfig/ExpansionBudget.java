@@ -17,7 +17,7 @@ final class ExpansionBudget {
         chars += name.length();
         if (names > NAMES_MAX || chars > CHARS_MAX) {
             throw new UnrepresentableConfig(
-                    "With its objects and lists spelled out, this configuration has more than " + NAMES_MAX
+                    "When its objects and lists are flattened, this configuration has more than " + NAMES_MAX
                             + " names, or names of more than " + CHARS_MAX + " characters in total.",
                     true);
         }

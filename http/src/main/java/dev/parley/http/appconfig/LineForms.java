@@ -60,7 +60,8 @@ public final class LineForms {
         for (Scalar scalar : scalars) {
             if (scalar.text().indexOf('\0') >= 0) {
                 throw new UnrepresentableConfig(
-                        scalar.path() + " holds the character NUL, which no environment variable can have.", false);
+                        scalar.path() + " contains a NUL character, which is not allowed in an environment variable.",
+                        false);
             }
         }
         return byName(scalars, naming);
@@ -101,7 +102,9 @@ public final class LineForms {
             String other = paths.putIfAbsent(name, scalar.path());
             if (other != null) {
                 throw new UnrepresentableConfig(
-                        other + " and " + scalar.path() + " would both be called " + name + " in this form.", false);
+                        other + " and " + scalar.path() + " would both be named " + name
+                                + " in this format. Rename one of them.",
+                        false);
             }
             values.put(name, scalar.text());
         }

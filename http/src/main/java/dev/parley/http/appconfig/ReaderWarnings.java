@@ -38,16 +38,16 @@ public final class ReaderWarnings {
                 .filter(name -> name.contains("-"))
                 .toList();
         return warning(
-                "variables lose the dashes of %s, so Spring Boot cannot bind such a name to a map;"
-                        + " use --file application.properties, or import the configuration from /spring",
+                "environment variables drop the dashes in %s, so Spring Boot cannot bind such a name to"
+                        + " a map; use --file application.properties, or import the configuration from /spring",
                 names);
     }
 
     /** Spring would read {@code level.org} beside {@code level.org.shop}. A null is meant to remove a section, or to be filled by one. */
     public static List<String> ofTree(MergedConfig config) {
         return warning(
-                "the file lacks %s, because a key is either a value or a section and a stronger layer decides;"
-                        + " a properties file keeps both",
+                "the file omits %s, because a key cannot be both a value and a section, and the"
+                        + " overriding layer wins; a properties file keeps both",
                 config.shape().displacedNames());
     }
 

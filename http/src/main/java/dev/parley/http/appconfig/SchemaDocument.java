@@ -43,7 +43,9 @@ final class SchemaDocument {
         do {
             if (documents.size() == SPELLINGS_MAX) {
                 throw new UnrepresentableConfig(
-                        unplaced.getFirst().source().path() + " has more than " + SPELLINGS_MAX + " spellings.", false);
+                        unplaced.getFirst().source().path() + " is spelled in more than " + SPELLINGS_MAX
+                                + " different ways.",
+                        false);
             }
             SchemaDocument document = new SchemaDocument();
             List<Leaf> displaced = new ArrayList<>();
@@ -78,7 +80,8 @@ final class SchemaDocument {
 
     private static SchemaKeys requireShallow(SchemaKeys place, Property.Source source) {
         if (place.keys().size() > DEPTH_MAX) {
-            throw new UnrepresentableConfig(source.path() + " has more than " + DEPTH_MAX + " levels.", true);
+            throw new UnrepresentableConfig(
+                    source.path() + " is nested more than " + DEPTH_MAX + " levels deep.", true);
         }
         return place;
     }

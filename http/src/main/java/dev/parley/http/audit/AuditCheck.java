@@ -80,13 +80,13 @@ public final class AuditCheck {
         CheckedFile first = files.getFirst();
         if (first.after().isPresent()) {
             return files.size() < AuditFiles.COUNT_MAX
-                    ? Optional.of(first.name() + ": the file before it is missing")
+                    ? Optional.of(first.name() + ": the previous file is missing")
                     : Optional.empty();
         }
         return told.stream()
                 .findFirst()
                 .filter(oldest -> first.finding().isEmpty() && !isThere(oldest, files))
-                .map(oldest -> first.name() + ": the log began anew; files that were there on " + oldest.at()
+                .map(oldest -> first.name() + ": the audit log was restarted; files that existed on " + oldest.at()
                         + " are missing");
     }
 
@@ -101,11 +101,11 @@ public final class AuditCheck {
         }
         String then = next.after().map(AuditRoot::file).orElse("");
         if (!then.equals(former.root().file())) {
-            return Optional.of(next.name() + ": the file before it is missing");
+            return Optional.of(next.name() + ": the previous file is missing");
         }
         return former.finding().isPresent()
                 ? Optional.empty()
-                : Optional.of(former.name() + ": it is not as it was when " + next.name() + " began");
+                : Optional.of(former.name() + ": the file was modified after " + next.name() + " was started");
     }
 
     private static Optional<String> missingAfter(List<CheckedFile> files, List<Told> told) {
@@ -114,8 +114,8 @@ public final class AuditCheck {
                         || isThere(told.getLast(), files)
                         || newest.finding().isPresent()
                 ? Optional.empty()
-                : Optional.of(newest.name() + ": the file after it is missing; on "
-                        + told.getLast().at() + " that had "
+                : Optional.of(newest.name() + ": the next file is missing; on "
+                        + told.getLast().at() + " it had "
                         + told.getLast().root().lines() + " lines");
     }
 

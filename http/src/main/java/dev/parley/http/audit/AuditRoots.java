@@ -61,7 +61,7 @@ public final class AuditRoots {
                 }
             }
         } catch (IOException | UncheckedIOException failure) {
-            LOG.atWarn().setCause(failure).log("The audit log could not be made durable.");
+            LOG.atWarn().setCause(failure).log("Could not flush the audit log to disk.");
         }
     }
 }

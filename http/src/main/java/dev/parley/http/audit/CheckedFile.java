@@ -87,7 +87,7 @@ record CheckedFile(
                 return Optional.empty();
             }
             return Optional.of(
-                    "lines " + (proven + 1) + " to " + tree.count() + " are not those that it had on " + then.at());
+                    "lines " + (proven + 1) + " to " + tree.count() + " have been modified since " + then.at());
         }
 
         CheckedFile end(String name) {
@@ -105,8 +105,8 @@ record CheckedFile(
         private Optional<String> missingEnd() {
             return Optional.ofNullable(told.higherEntry(tree.count()))
                     .map(more -> told.lastEntry().getValue())
-                    .map(last -> "its end is missing; on " + last.at() + " it had "
-                            + last.root().lines() + " lines, and it has " + tree.count());
+                    .map(last -> "the file is truncated; on " + last.at() + " it had "
+                            + last.root().lines() + " lines, and now it has " + tree.count());
         }
     }
 }

@@ -88,7 +88,8 @@ public final class Trail {
         if (!log.hasRoom()) {
             throw Problem.of(
                     ProblemType.AUDIT_LOG_FULL,
-                    "The node cannot write its audit log, and the setting audit.when-full is refuse. Nothing was done.");
+                    "The node refused the request because it cannot write its audit log, and"
+                            + " audit.when-full is set to refuse.");
         }
     }
 

@@ -171,7 +171,8 @@ final class AuthCalls {
         return decoded(hashed)
                 .filter(hash -> BCRYPT.matcher(hash).matches())
                 .orElseThrow(() -> EtcdFailure.of(
-                        Code.INVALID_ARGUMENT, "hashedPassword must be base64 of a bcrypt hash of cost 4 to 14"));
+                        Code.INVALID_ARGUMENT,
+                        "hashedPassword must be a base64-encoded bcrypt hash with a cost from 4 to 14"));
     }
 
     private static Optional<String> decoded(String base64) {

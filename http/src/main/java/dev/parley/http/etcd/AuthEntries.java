@@ -59,7 +59,8 @@ record AuthEntries(StateAccess store, Headers headers) {
 
     static void requireName(String name) {
         if (!Bounds.isName(name)) {
-            throw EtcdFailure.of(Code.INVALID_ARGUMENT, "a name has letters, digits, dots, dashes and underscores");
+            throw EtcdFailure.of(
+                    Code.INVALID_ARGUMENT, "a name may contain only letters, digits, dots, dashes and underscores");
         }
     }
 

@@ -34,7 +34,9 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
             boolean known =
                     Members.all(view).stream().anyMatch(member -> Headers.idOf(member.node()) == request.getTargetID());
             throw known
-                    ? EtcdFailure.unimplemented("the next leader cannot be chosen; see POST /v1/leader:resign")
+                    ? EtcdFailure.unimplemented(
+                            "choosing the next leader is not supported; use POST /v1/leader:resign to start an"
+                                    + " election")
                     : EtcdFailure.etcd(Code.FAILED_PRECONDITION, "bad leader transferee");
         }
     }
@@ -86,7 +88,7 @@ record ClusterCalls(EtcdNode node, StateAccess store, Headers headers) {
     /** Alarms of this node. They end with their cause, so there is nothing to switch off. */
     AlarmResponse alarm(AlarmRequest request, CallScope scope) {
         if (request.getAction() == AlarmAction.ACTIVATE) {
-            throw EtcdFailure.unimplemented("an alarm has a cause; it cannot be raised by hand");
+            throw EtcdFailure.unimplemented("alarms cannot be raised manually");
         }
         long self = Headers.idOf(node.name());
         AlarmResponse.Builder answer = AlarmResponse.newBuilder();

@@ -171,7 +171,9 @@ final class EtcdCalls {
                         "cluster/member/add",
                         members + "MemberAdd",
                         CallNeeds.toChange(WRITE_CLUSTER),
-                        EtcdFailure.unimplemented("nodes join by themselves; start one with this cluster's address")),
+                        EtcdFailure.unimplemented(
+                                "adding a member is not supported; start a node with this cluster's address,"
+                                        + " and it joins automatically")),
                 EtcdCall.single("maintenance/status", service + "Status", nothing, CallNeeds.open(), cluster::status),
                 EtcdCall.single(
                         "maintenance/alarm",
@@ -203,7 +205,7 @@ final class EtcdCalls {
                         "maintenance/downgrade",
                         service + "Downgrade",
                         CallNeeds.toChange(WRITE_CLUSTER),
-                        EtcdFailure.unimplemented("there is no downgrade")));
+                        EtcdFailure.unimplemented("downgrades are not supported")));
     }
 
     private static List<EtcdCall> locks(LockCalls locks) {

@@ -125,7 +125,9 @@ public final class EtcdFailure extends RuntimeException {
             case TIMED_OUT -> timedOut();
             case NO_RIGHT -> denied();
             case ENFORCEMENT_BEGAN ->
-                of(Code.UNAVAILABLE, "rights were turned on while the request waited; send it again")
+                of(
+                                Code.UNAVAILABLE,
+                                "access control was turned on while the request was waiting; send the request again")
                         .passes();
             case BROKEN -> etcd(Code.DATA_LOSS, "corrupt cluster");
         };
@@ -148,7 +150,7 @@ public final class EtcdFailure extends RuntimeException {
             case Outcome.AnswerTooLarge large -> tooLarge();
             // etcd's "database space exceeded" would make operators compact and defragment, which does not help here.
             case Outcome.LimitReached(String limit, var max) ->
-                of(Code.FAILED_PRECONDITION, "the limit " + limit + " of " + max + " is reached");
+                of(Code.FAILED_PRECONDITION, "the limit of " + max + " " + limit + " has been reached");
             case Outcome.QuotaExceeded quota -> of(Code.RESOURCE_EXHAUSTED, QuotaAnswers.sentence(quota));
             case Outcome.LeaseExists exists -> etcd(Code.FAILED_PRECONDITION, "lease already exists");
             case Outcome.KeyMissing missing -> invalid("key not found");

@@ -87,7 +87,7 @@ public final class GatewayResource implements Protocol {
 
     private Answer call(ApiRequest request, String path) {
         EtcdCall call = api.byPath(path)
-                .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROUTE, "The etcd API has no call " + path + "."));
+                .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROUTE, "The etcd API has no endpoint " + path + "."));
         CallScope scope = new CallScope(
                 request.caller(),
                 Optional.empty(),

@@ -96,7 +96,8 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
                     JsonMessages.next(JsonMessages.parser(message.getBytes(StandardCharsets.UTF_8)), type);
             if (request.isPresent()
                     && !received.tryTransfer(new Received.One(request.get()), PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new WebSocketClosing(WebSocketClosing.OVERLOADED, "earlier messages are not served yet");
+                throw new WebSocketClosing(
+                        WebSocketClosing.OVERLOADED, "too many earlier messages are still being processed");
             }
         } catch (EtcdFailure malformed) {
             end(malformed);
@@ -107,7 +108,7 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
 
     @Override
     public void binary(byte[] message) {
-        throw new WebSocketClosing(WebSocketClosing.UNSUPPORTED, "messages are text");
+        throw new WebSocketClosing(WebSocketClosing.UNSUPPORTED, "only text messages are supported");
     }
 
     @Override
@@ -135,7 +136,7 @@ final class GatewaySocket implements WebSocketHandler, EtcdExchange {
     public void send(Message message) {
         if (!send(GatewayExchange.result(message, heap))) {
             session.ifPresent(WebSocketSession::cut); // or who waits for the client's next message would not notice
-            throw new ClientGone(new IOException("the client takes nothing"));
+            throw new ClientGone(new IOException("the client has stopped reading"));
         }
     }
 

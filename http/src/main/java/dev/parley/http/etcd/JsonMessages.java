@@ -168,7 +168,7 @@ final class JsonMessages {
         } catch (IllegalArgumentException malformed) {
             // refused below
         }
-        throw refused(field.getName() + " must be base64 with its padding");
+        throw refused(field.getName() + " must be padded base64");
     }
 
     private static Object enumeration(JsonParser in, FieldDescriptor field) throws IOException {

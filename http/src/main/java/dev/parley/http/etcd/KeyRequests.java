@@ -44,7 +44,7 @@ final class KeyRequests {
             throw noKey();
         }
         if (key.size() > Key.SIZE_BYTES_MAX) {
-            throw EtcdFailure.invalid("a key must have at most " + Key.SIZE_BYTES_MAX + " bytes");
+            throw EtcdFailure.invalid("a key must be at most " + Key.SIZE_BYTES_MAX + " bytes");
         }
         return new Key(key);
     }

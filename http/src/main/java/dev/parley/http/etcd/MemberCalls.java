@@ -49,7 +49,7 @@ record MemberCalls(EtcdNode node, StateAccess store, Headers headers) {
     MembersResponse remove(MemberRequest request, CallScope scope) {
         String name = nameOf(request.getID(), scope);
         if (node.facts().alive().contains(name)) {
-            throw EtcdFailure.of(Code.FAILED_PRECONDITION, "member " + name + " is alive; stop it first");
+            throw EtcdFailure.of(Code.FAILED_PRECONDITION, "member " + name + " is still running; stop it first");
         }
         if (voters().haveChanged() && !isLearner(voters(), name)) {
             change(VoterChange.demote(name), scope);
@@ -60,8 +60,8 @@ record MemberCalls(EtcdNode node, StateAccess store, Headers headers) {
 
     /** Nodes join by themselves, with the address that is configured. */
     HeaderResponse update(MemberRequest request, CallScope scope) {
-        throw EtcdFailure.unimplemented(
-                "member " + nameOf(request.getID(), scope) + " is changed by its own configuration");
+        throw EtcdFailure.unimplemented("member " + nameOf(request.getID(), scope)
+                + " cannot be updated through the API; change that node's settings instead");
     }
 
     private Voters voters() {

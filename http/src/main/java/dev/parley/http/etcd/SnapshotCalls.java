@@ -42,7 +42,7 @@ final class SnapshotCalls {
 
     void snapshot(Empty request, EtcdExchange exchange) {
         DownloadSlots.Slot slot = slots.tryAcquire(exchange.scope().heap().client())
-                .orElseThrow(() -> EtcdFailure.of(Code.RESOURCE_EXHAUSTED, "this node is making another snapshot"));
+                .orElseThrow(() -> EtcdFailure.of(Code.RESOURCE_EXHAUSTED, "this node is already creating a snapshot"));
         Path scratch = node.scratch();
         try (FileChannel file = ScratchFile.in(scratch)) {
             write(file, scratch, exchange);
@@ -59,7 +59,7 @@ final class SnapshotCalls {
     }
 
     private static EtcdFailure noSpace() {
-        return EtcdFailure.of(Code.RESOURCE_EXHAUSTED, "the disk of this node has no space for the snapshot");
+        return EtcdFailure.of(Code.RESOURCE_EXHAUSTED, "this node does not have enough disk space for the snapshot");
     }
 
     private void write(FileChannel file, Path scratch, EtcdExchange exchange) throws IOException {
@@ -96,7 +96,7 @@ final class SnapshotCalls {
             ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, size - sent));
             while (piece.hasRemaining()) {
                 if (file.read(piece, sent + piece.position()) < 0) {
-                    throw new IOException("the file became shorter");
+                    throw new IOException("the snapshot file was truncated while it was being sent");
                 }
             }
             sent += piece.capacity();

@@ -120,6 +120,6 @@ final class StateAccess {
     }
 
     static IllegalStateException unexpected(Outcome outcome) {
-        return new IllegalStateException("this is no outcome of that command: " + outcome);
+        return new IllegalStateException("unexpected outcome for this command: " + outcome);
     }
 }

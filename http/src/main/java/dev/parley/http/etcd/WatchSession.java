@@ -110,8 +110,8 @@ final class WatchSession implements AutoCloseable {
         } catch (DamagedTables damage) {
             end(EtcdFailure.stopped());
         } catch (RuntimeException fault) {
-            LOG.atError().setCause(fault).log("A watch ended because of a bug.");
-            end(EtcdFailure.of(Code.INTERNAL, "the fault is in the node's log"));
+            LOG.atError().setCause(fault).log("A watch ended because of an internal error.");
+            end(EtcdFailure.of(Code.INTERNAL, "internal error; see the node's log for details"));
         }
     }
 

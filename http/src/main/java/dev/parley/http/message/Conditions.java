@@ -39,7 +39,7 @@ public record Conditions(Match ifMatch, Match ifNoneMatch) {
     /** Says why a precondition failed although the client named the right revision: in a weak tag, which some proxies make of ours. */
     public static Problem explained(Problem problem, Request request) {
         boolean weak = !parse(request, "If-Match", true).equals(parse(request, "If-Match", false));
-        return weak ? problem.explained("If-Match never matches a weak tag, W/\"…\".") : problem;
+        return weak ? problem.explained("If-Match never matches a weak ETag (W/\"…\").") : problem;
     }
 
     private static Match withoutZero(Match match) {
@@ -122,29 +122,29 @@ public record Conditions(Match ifMatch, Match ifNoneMatch) {
                     matching.add(tag);
                 }
                 if (++tags > Limits.TAGS_PER_CONDITION_MAX) {
-                    throw malformed("has more than " + Limits.TAGS_PER_CONDITION_MAX + " tags");
+                    throw malformed("contains more than " + Limits.TAGS_PER_CONDITION_MAX + " ETags");
                 }
                 expectEndOfElement();
             }
             if (tags == 0) {
-                throw malformed("has no tag");
+                throw malformed("must contain an ETag");
             }
             return matching;
         }
 
         private String opaque() {
             if (at >= list.length() || list.charAt(at) != '"') {
-                throw malformed("needs quotes around a tag");
+                throw malformed("needs double quotes around each ETag");
             }
             int start = ++at;
             while (at < list.length() && list.charAt(at) != '"') {
                 char unit = list.charAt(at++);
                 if (unit <= ' ' || unit == 0x7F) {
-                    throw malformed("has a character that no tag may have");
+                    throw malformed("contains a character that is not allowed in an ETag");
                 }
             }
             if (at >= list.length()) {
-                throw malformed("has a tag without its closing quote");
+                throw malformed("contains an ETag without a closing quote");
             }
             return list.substring(start, at++);
         }
@@ -154,7 +154,7 @@ public record Conditions(Match ifMatch, Match ifNoneMatch) {
                 at++;
             }
             if (at < list.length() && list.charAt(at) != ',') {
-                throw malformed("needs a comma between tags");
+                throw malformed("needs a comma between ETags");
             }
         }
 

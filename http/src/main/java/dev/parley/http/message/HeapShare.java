@@ -195,6 +195,6 @@ public final class HeapShare {
     }
 
     public static Problem full() {
-        return Problem.of(ProblemType.QUEUE_FULL, "The node has too many large requests under way.");
+        return Problem.of(ProblemType.QUEUE_FULL, "The node is handling too many large requests. Try again later.");
     }
 }

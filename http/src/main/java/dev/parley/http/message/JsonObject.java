@@ -62,7 +62,7 @@ public final class JsonObject {
                 throw Problem.of(
                         ProblemType.BODY_TOO_LARGE,
                         body.pointer("data"),
-                        "data must have at most " + dataBytesMax + " bytes.");
+                        "data must be at most " + dataBytesMax + " bytes.");
             }
             return data;
         });
@@ -95,10 +95,10 @@ public final class JsonObject {
                 throw Problem.of(
                         ProblemType.UNKNOWN_FIELD,
                         pointer(name),
-                        "There is no field " + name + " here"
+                        "Unknown field \"" + name + "\""
                                 + Nearest.to(name, known)
                                         .map(nearest -> "; did you mean " + nearest + "?")
-                                        .orElseGet(() -> "; known are " + String.join(", ", known)));
+                                        .orElseGet(() -> "; the valid fields are " + String.join(", ", known) + "."));
             }
         });
         return this;
@@ -117,7 +117,7 @@ public final class JsonObject {
     public String singleField(Collection<String> known) {
         only(known);
         if (node.size() != 1) {
-            throw Problem.field(pointer, "Exactly one of " + String.join(", ", known) + " must be given.");
+            throw Problem.field(pointer, "Specify exactly one of " + String.join(", ", known) + ".");
         }
         return node.fieldNames().next();
     }
@@ -181,7 +181,7 @@ public final class JsonObject {
         }
         OptionalLong number = value.isNumber() ? WholeNumber.of(value.decimalValue(), min, max) : OptionalLong.empty();
         if (number.isEmpty()) {
-            throw Problem.field(pointer(field), field + " must be a whole number of " + min + " to " + max + ".");
+            throw Problem.field(pointer(field), field + " must be a whole number from " + min + " to " + max + ".");
         }
         return Optional.of(number.getAsLong());
     }
@@ -221,7 +221,7 @@ public final class JsonObject {
 
     private static JsonObject object(String pointer, JsonNode value) {
         if (!value.isObject()) {
-            throw Problem.field(pointer, "This must be an object.");
+            throw Problem.field(pointer, "The value at " + pointer + " must be a JSON object.");
         }
         return new JsonObject(pointer, value);
     }
@@ -269,13 +269,13 @@ public final class JsonObject {
     /** As {@link #value()}, with another limit. */
     public Bytes value(int bytesMax) {
         if (has("value") == has("value_base64")) {
-            throw Problem.field(pointer, "Exactly one of value and value_base64 must be given.");
+            throw Problem.field(pointer, "Specify either value or value_base64, but not both.");
         }
         String field = has("value") ? "value" : "value_base64";
         Bytes value = has("value") ? Bytes.utf8(requiredText("value")) : base64("value_base64");
         if (value.size() > bytesMax) {
             throw Problem.of(
-                    ProblemType.BODY_TOO_LARGE, pointer(field), "A value must have at most " + bytesMax + " bytes.");
+                    ProblemType.BODY_TOO_LARGE, pointer(field), "A value must be at most " + bytesMax + " bytes.");
         }
         return value;
     }

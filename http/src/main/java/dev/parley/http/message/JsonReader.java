@@ -64,7 +64,8 @@ public final class JsonReader {
         cutText(node).ifPresent(pointer -> {
             throw Problem.field(
                     pointer,
-                    "This text is cut inside a character, such as an emoji: half of a surrogate pair stands alone.");
+                    "The string contains an unpaired surrogate. It may have been truncated in the"
+                            + " middle of a character, such as an emoji.");
         });
         return node;
     }
@@ -103,7 +104,7 @@ public final class JsonReader {
             }
             return node;
         } catch (MismatchedInputException trailing) {
-            throw Problem.of(ProblemType.MALFORMED_JSON, "Something follows the JSON value.");
+            throw Problem.of(ProblemType.MALFORMED_JSON, "There is unexpected content after the JSON value.");
         } catch (JacksonException malformed) {
             throw Problem.of(ProblemType.MALFORMED_JSON, sentence(malformed));
         } catch (IOException malformed) {
@@ -138,7 +139,7 @@ public final class JsonReader {
 
     /** What is wrong and where, without the names of the parser's classes. */
     private static String sentence(JacksonException malformed) {
-        String line = malformed.getOriginalMessage().lines().findFirst().orElse("It is malformed");
+        String line = malformed.getOriginalMessage().lines().findFirst().orElse("The JSON is malformed");
         int inside = line.indexOf(" (start marker at ");
         String what = PARSERS_ADVICE
                 .matcher(inside < 0 ? line : line.substring(0, inside))
@@ -195,8 +196,7 @@ public final class JsonReader {
     /** The same value may have more bytes in UTF-8 than it had in the body. */
     private static Bytes limited(Bytes json, int bytesMax) {
         if (json.size() > bytesMax) {
-            throw Problem.of(
-                    ProblemType.BODY_TOO_LARGE, "The value must have at most " + bytesMax + " bytes as UTF-8.");
+            throw Problem.of(ProblemType.BODY_TOO_LARGE, "The value must be at most " + bytesMax + " bytes as UTF-8.");
         }
         return json;
     }

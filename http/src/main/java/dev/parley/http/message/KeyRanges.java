@@ -18,7 +18,7 @@ public final class KeyRanges {
         Optional<Bytes> start = params.bound("start");
         Optional<Bytes> end = params.bound("end");
         if (prefix.isPresent() && (start.isPresent() || end.isPresent())) {
-            throw Problem.parameter("prefix", "Give either prefix, or start and end.");
+            throw Problem.parameter("prefix", "prefix cannot be combined with start or end.");
         }
         return prefix.map(KeyRange::prefix).orElseGet(() -> new KeyRange(start.orElse(Bytes.EMPTY), end));
     }
@@ -26,12 +26,12 @@ public final class KeyRanges {
     /** The range of a delete. It is never all keys by accident: {@code all=true} must say so. */
     public static KeyRange toDelete(Params params) {
         if (params.firstOf(PARAMETERS).isEmpty()) {
-            throw Problem.parameter("prefix", "A range must be given: prefix, or start and end.");
+            throw Problem.parameter("prefix", "Specify a range, either with prefix or with start and end.");
         }
         KeyRange range = of(params);
         if (range.equals(KeyRange.ALL) && !params.flag("all")) {
             String field = params.has("prefix") ? "prefix" : "start";
-            throw Problem.parameter(field, "This range is every key; say all=true if that is meant.");
+            throw Problem.parameter(field, "This range covers every key. Add all=true to confirm.");
         }
         return range;
     }
@@ -43,7 +43,7 @@ public final class KeyRanges {
             String field = object.has("prefix") ? "prefix" : "start";
             throw Problem.field(
                     object.pointer(field),
-                    "This range is every key, which a transaction does not delete; DELETE /v1/kv?prefix=&all=true does.");
+                    "A transaction cannot delete every key. Use DELETE /v1/kv?prefix=&all=true instead.");
         }
         return range;
     }
@@ -54,7 +54,7 @@ public final class KeyRanges {
         Optional<Bytes> start = bound(object, "start");
         Optional<Bytes> end = bound(object, "end");
         if (prefix.isPresent() == (start.isPresent() || end.isPresent())) {
-            throw Problem.field(object.pointer(), "Give either prefix, or start and/or end.");
+            throw Problem.field(object.pointer(), "prefix cannot be combined with start or end.");
         }
         return prefix.map(KeyRange::prefix).orElseGet(() -> new KeyRange(start.orElse(Bytes.EMPTY), end));
     }
@@ -62,7 +62,7 @@ public final class KeyRanges {
     private static Optional<Bytes> bound(JsonObject object, String field) {
         Optional<Bytes> bound = object.text(field).map(Bytes::utf8);
         if (bound.isPresent() && bound.get().size() > Key.SIZE_BYTES_MAX + 1) {
-            throw Problem.field(object.pointer(field), field + " is longer than a key can be.");
+            throw Problem.field(object.pointer(field), field + " exceeds the maximum length of a key.");
         }
         return bound;
     }

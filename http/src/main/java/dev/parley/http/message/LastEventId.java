@@ -44,7 +44,7 @@ final class LastEventId {
     private static String decoded(String piece) {
         return Percent.ofQuery(piece.substring(PARAMETER.length() + 1))
                 .map(bytes -> Bytes.wrap(bytes).utf8())
-                .orElseThrow(() ->
-                        Problem.parameter(PARAMETER, "A percent sign must be followed by two hexadecimal digits."));
+                .orElseThrow(() -> Problem.parameter(
+                        PARAMETER, "A percent sign in a URL must be followed by two hexadecimal digits."));
     }
 }

@@ -13,7 +13,7 @@ public final class LeaseIds {
     /** @param field the parameter or JSON pointer with the id. @throws Problem when the text is empty */
     public static long idOf(String field, String text) {
         if (text.isEmpty()) {
-            throw Problem.of(ProblemType.MALFORMED_PARAMETER, field, "A lease's id must not be empty.");
+            throw Problem.of(ProblemType.MALFORMED_PARAMETER, field, "The lease id must not be empty.");
         }
         return idOf(text);
     }

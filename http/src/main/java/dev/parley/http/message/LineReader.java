@@ -60,7 +60,7 @@ public final class LineReader {
         } else if (buffer.length <= lineBytesMax) {
             int larger = (int) Math.min(buffer.length * 2L, lineBytesMax + 1L);
             if (!heap.take(larger - buffer.length)) {
-                throw new IOException("too many large requests are under way");
+                throw new IOException("too many large requests are in progress");
             }
             buffer = Arrays.copyOf(buffer, larger);
         } else {

@@ -78,17 +78,18 @@ public final class Params {
 
     private static byte[] decode(String name, String raw) {
         return Percent.ofQuery(raw)
-                .orElseThrow(
-                        () -> Problem.parameter(name, "A percent sign must be followed by two hexadecimal digits."));
+                .orElseThrow(() ->
+                        Problem.parameter(name, "A percent sign in a URL must be followed by two hexadecimal digits."));
     }
 
     private static Problem unknown(String name, Collection<String> known) {
         String hint = known.isEmpty()
-                ? "; this request takes none"
+                ? "; this request takes no parameters."
                 : Nearest.to(name, known)
                         .map(nearest -> "; did you mean " + nearest + "?")
-                        .orElseGet(() -> "; known are " + String.join(", ", new ArrayList<>(known)));
-        return Problem.of(ProblemType.UNKNOWN_PARAMETER, name, "There is no parameter " + name + " here" + hint);
+                        .orElseGet(
+                                () -> "; the valid parameters are " + String.join(", ", new ArrayList<>(known)) + ".");
+        return Problem.of(ProblemType.UNKNOWN_PARAMETER, name, "Unknown parameter \"" + name + "\"" + hint);
     }
 
     public boolean has(String name) {
@@ -103,7 +104,7 @@ public final class Params {
     public Optional<Bytes> bound(String name) {
         Optional<Bytes> bound = bytes(name);
         if (bound.isPresent() && bound.get().size() > Key.SIZE_BYTES_MAX + 1) {
-            throw Problem.parameter(name, name + " must have at most " + (Key.SIZE_BYTES_MAX + 1) + " bytes.");
+            throw Problem.parameter(name, name + " must be at most " + (Key.SIZE_BYTES_MAX + 1) + " bytes.");
         }
         return bound;
     }
@@ -141,7 +142,7 @@ public final class Params {
         }
         Optional<Long> number = Numbers.parse(text.get()).filter(value -> value >= min && value <= max);
         if (number.isEmpty()) {
-            throw Problem.parameter(name, name + " must be a whole number of " + min + " to " + max + ".");
+            throw Problem.parameter(name, name + " must be a whole number from " + min + " to " + max + ".");
         }
         return number;
     }
@@ -156,8 +157,8 @@ public final class Params {
         if (duration.isEmpty()) {
             throw Problem.parameter(
                     name,
-                    name + " must be a whole number and a unit (ms, s, m, h or d), " + Durations.format(min) + " to "
-                            + Durations.format(max) + ".");
+                    name + " must be a duration from " + Durations.format(min) + " to " + Durations.format(max)
+                            + ": a whole number and a unit (ms, s, m, h or d).");
         }
         return duration;
     }

@@ -13,7 +13,8 @@ public final class PathKeys {
         Bytes bytes = Percent.ofPath(raw)
                 .map(Bytes::wrap)
                 .orElseThrow(() -> Problem.of(
-                        ProblemType.MALFORMED_KEY, "A percent sign must be followed by two hexadecimal digits."));
+                        ProblemType.MALFORMED_KEY,
+                        "A percent sign in a URL must be followed by two hexadecimal digits."));
         Optional<String> broken = Key.ruleBrokenBy(bytes);
         if (broken.isPresent()) {
             throw Problem.of(ProblemType.MALFORMED_KEY, "A key must be " + broken.get() + ".");
@@ -38,7 +39,7 @@ public final class PathKeys {
         Bytes written = ofPath(raw).bytes();
         int last = written.size() - 1;
         if (written.at(last) != '*') {
-            throw Problem.of(ProblemType.MALFORMED_KEY, "Put a * behind the beginning of the keys, as in orders/*.");
+            throw Problem.of(ProblemType.MALFORMED_KEY, "The key prefix must end with *, as in orders/*.");
         }
         return Bytes.copyOf(written.unsafeArray(), 0, last);
     }
@@ -47,7 +48,7 @@ public final class PathKeys {
     public static Bytes prefixOfField(String pointer, String text) {
         Bytes prefix = Bytes.utf8(text);
         if (prefix.size() > Key.SIZE_BYTES_MAX) {
-            throw Problem.field(pointer, "A prefix must have at most " + Key.SIZE_BYTES_MAX + " bytes.");
+            throw Problem.field(pointer, "A prefix must be at most " + Key.SIZE_BYTES_MAX + " bytes.");
         }
         return prefix;
     }

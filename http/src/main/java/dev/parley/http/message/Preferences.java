@@ -44,6 +44,7 @@ public final class Preferences {
                 .map(Duration::ofSeconds)
                 .orElseThrow(() -> Problem.header(
                         "Prefer",
-                        "Prefer: wait= must be a whole number of seconds, at most " + WAIT_SECONDS_MAX + "."));
+                        "The wait value in the Prefer header must be a whole number of seconds, at most "
+                                + WAIT_SECONDS_MAX + "."));
     }
 }

@@ -53,7 +53,11 @@ public final class Problem extends RuntimeException {
 
     /** Adds a sentence for people. */
     Problem explained(String sentence) {
-        return new Problem(type, getMessage() + " " + sentence, field, extras, headers);
+        return withDetail(getMessage() + " " + sentence);
+    }
+
+    public Problem withDetail(String detail) {
+        return new Problem(type, detail, field, extras, headers);
     }
 
     /** Adds to the problem object. @param member writes one member or more */

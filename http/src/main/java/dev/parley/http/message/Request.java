@@ -303,7 +303,8 @@ public class Request {
      */
     public void requireWhole() {
         if (hasHeader("Content-Range")) {
-            throw Problem.header("Content-Range", "Parts cannot be written; send the whole without Content-Range.");
+            throw Problem.header(
+                    "Content-Range", "Partial writes are not supported. Send the whole value without Content-Range.");
         }
     }
 
@@ -311,7 +312,10 @@ public class Request {
     public void requireUnconditional() {
         for (String header : List.of("If-Match", "If-None-Match")) {
             if (hasHeader(header)) {
-                throw Problem.header(header, header + " is for writes of one thing that has an ETag.");
+                throw Problem.header(
+                        header,
+                        header + " is not supported for this request. It applies only to writes of a single resource"
+                                + " that has an ETag.");
             }
         }
     }
@@ -325,7 +329,9 @@ public class Request {
         for (String coding : headerLines("Transfer-Encoding")) {
             if (!coding.equalsIgnoreCase("chunked")) {
                 throw Problem.of(
-                        ProblemType.NOT_IMPLEMENTED, "Transfer-Encoding", "The only transfer coding is chunked.");
+                        ProblemType.NOT_IMPLEMENTED,
+                        "Transfer-Encoding",
+                        "The only supported Transfer-Encoding is chunked.");
             }
         }
         for (String coding : headerLines("Content-Encoding")) {
@@ -333,7 +339,7 @@ public class Request {
                 throw Problem.of(
                                 ProblemType.UNSUPPORTED_TYPE,
                                 "Content-Encoding",
-                                "A body must be sent as it is, without a content coding.")
+                                "Content-Encoding is not supported. Send the body uncompressed.")
                         .withHeader("Accept-Encoding", "identity");
             }
         }
@@ -388,7 +394,7 @@ public class Request {
     private Problem tooLarge(int bytesMax) {
         return Problem.of(
                 ProblemType.BODY_TOO_LARGE,
-                "The body must have at most " + bytesMax + " bytes" + limits.endOfSizeRefusal(bytesMax));
+                "The body must be at most " + bytesMax + " bytes" + limits.endOfSizeRefusal(bytesMax));
     }
 
     /**

@@ -103,7 +103,7 @@ public record RequestLimits(int keyBytes, int valueBytes, int operations, int re
             throw problem(
                     ProblemType.MALFORMED_KEY,
                     pointer,
-                    "A key must have at most " + keyBytes + " bytes" + setBy("limits.key-bytes"));
+                    "A key must be at most " + keyBytes + " bytes" + setBy("limits.key-bytes"));
         }
     }
 
@@ -112,7 +112,7 @@ public record RequestLimits(int keyBytes, int valueBytes, int operations, int re
             throw problem(
                     ProblemType.BODY_TOO_LARGE,
                     pointer,
-                    "A value must have at most " + valueBytes + " bytes" + setBy("limits.value-bytes"));
+                    "A value must be at most " + valueBytes + " bytes" + setBy("limits.value-bytes"));
         }
     }
 

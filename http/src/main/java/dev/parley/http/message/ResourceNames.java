@@ -8,7 +8,8 @@ public final class ResourceNames {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
     private static final String RULE =
-            "A name is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.";
+            "A name must be 1 to 128 letters, digits, dots, dashes and underscores, starting with a"
+                    + " letter or digit.";
 
     private static final Pattern BELOW_A_NAME = Pattern.compile(
             "/v1/(locks|semaphores|elections|processes|hooks|ledgers|channels|groups|chat/rooms|access/users|access/roles)/[^/]+/.+");
@@ -39,14 +40,14 @@ public final class ResourceNames {
     /** @throws Problem when the parameter holds no name */
     public static void requireName(String parameter, String text) {
         if (!NAME.matcher(text).matches()) {
-            throw Problem.parameter(parameter, parameter + " must be a name. " + RULE);
+            throw Problem.parameter(parameter, parameter + " is not a valid name. " + RULE);
         }
     }
 
     /** @throws Problem when the field holds no name */
     public static void requireNameField(String pointer, String text) {
         if (!NAME.matcher(text).matches()) {
-            throw Problem.field(pointer, "This must be a name. " + RULE);
+            throw Problem.field(pointer, "The value at " + pointer + " is not a valid name. " + RULE);
         }
     }
 }

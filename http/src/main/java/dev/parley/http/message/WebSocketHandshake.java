@@ -18,19 +18,21 @@ public final class WebSocketHandshake {
     /** @throws Problem when the request is no handshake, or a malformed one */
     static void require(Request request) {
         if (!isIn(request)) {
-            throw Problem.header("Upgrade", "This is a WebSocket: send its handshake, with Upgrade: websocket.");
+            throw Problem.header(
+                    "Upgrade",
+                    "This endpoint accepts only WebSocket connections. Send a handshake with Upgrade: websocket.");
         }
         if (!request.lists("Connection", "Upgrade")) {
-            throw Problem.header("Connection", "The handshake of a WebSocket has Connection: Upgrade.");
+            throw Problem.header("Connection", "A WebSocket handshake must include the header Connection: Upgrade.");
         }
         if (!request.header(VERSION).equals(Optional.of("13"))) {
-            throw Problem.header(VERSION, "WebSockets of version 13 are spoken here.")
+            throw Problem.header(VERSION, "Only version 13 of the WebSocket protocol is supported.")
                     .withHeader(VERSION, "13");
         }
         if (request.header("Sec-WebSocket-Key")
                 .filter(WebSocketHandshake::isKey)
                 .isEmpty()) {
-            throw Problem.header("Sec-WebSocket-Key", "The handshake has a key: 16 bytes in base64.");
+            throw Problem.header("Sec-WebSocket-Key", "Sec-WebSocket-Key must be 16 bytes, encoded in base64.");
         }
     }
 

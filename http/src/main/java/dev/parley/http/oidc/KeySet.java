@@ -52,7 +52,8 @@ public final class KeySet {
     /** Reads a JSON Web Key Set. As RFC 7517 recommends, unusable keys are skipped, but at least one key must remain. */
     public static KeySet parse(byte[] json) throws ProviderFailure {
         if (json.length > ProviderClient.BODY_BYTES_MAX) {
-            throw new ProviderFailure("The key set has more than " + ProviderClient.BODY_BYTES_MAX + " bytes.");
+            throw new ProviderFailure(
+                    "The issuer's key set is larger than " + ProviderClient.BODY_BYTES_MAX + " bytes.");
         }
         List<SigningKey> usable = new ArrayList<>();
         for (Map<String, Object> fields : members(json)) {
@@ -68,7 +69,8 @@ public final class KeySet {
         usable.sort(Comparator.comparing(SigningKey::id).thenComparing(SigningKey::json));
         var set = new KeySet(List.copyOf(usable));
         if (set.toBytes().size() > Limits.ISSUER_KEYS_BYTES_MAX) {
-            throw new ProviderFailure("The signing keys take more than " + Limits.ISSUER_KEYS_BYTES_MAX + " bytes.");
+            throw new ProviderFailure(
+                    "The issuer's signing keys are larger than " + Limits.ISSUER_KEYS_BYTES_MAX + " bytes in total.");
         }
         return set;
     }

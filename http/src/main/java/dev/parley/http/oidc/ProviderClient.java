@@ -107,7 +107,8 @@ public final class ProviderClient implements AutoCloseable {
             throw new ProviderFailure(url + " did not return a discovery document.");
         }
         if (!named.equals(issuer.url())) {
-            throw new ProviderFailure("The provider calls itself " + named + ", not " + issuer.url() + ".");
+            throw new ProviderFailure(
+                    "The provider's discovery document names the issuer " + named + ", not " + issuer.url() + ".");
         }
         return new Discovery(fields);
     }

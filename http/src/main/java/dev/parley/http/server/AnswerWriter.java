@@ -113,7 +113,7 @@ final class AnswerWriter {
                 begin(response, answer, request.id());
                 if (!sockets.upgrade(sent, response, end, answer.socket().get())) {
                     response.reset();
-                    Problem malformed = Problem.header("Upgrade", "The handshake is malformed.");
+                    Problem malformed = Problem.header("Upgrade", "The WebSocket handshake is malformed.");
                     AnswerWriter.this.send(request, response, api.refused(request, malformed), end);
                 }
             } catch (Request.ClientGone | IOException gone) {
@@ -225,13 +225,13 @@ final class AnswerWriter {
         LOG.atError()
                 .addKeyValue("request_id", request.id())
                 .setCause(fault)
-                .log("An answer was cut off: writing its body failed.");
+                .log("A response was aborted because its body could not be written.");
         return new IOException(fault);
     }
 
     /** Closes the connection without a further word. */
     private static void abort(Request request, Exception gone, Callback end) {
-        LOG.atDebug().addKeyValue("request_id", request.id()).setCause(gone).log("The client went away.");
+        LOG.atDebug().addKeyValue("request_id", request.id()).setCause(gone).log("The client disconnected.");
         end.failed(new Handler.AbortException(gone));
     }
 }

@@ -20,8 +20,9 @@ import org.eclipse.jetty.util.Callback;
  */
 final class CertifiedOnly extends Handler.Abstract.NonBlocking {
     private static final Set<String> PROBES = Set.of("/livez", "/readyz", "/health");
-    private static final String DETAIL = "This node serves only connections that show the certificate of a client,"
-            + " because the setting tls.client-certificates is required; the command line takes it from PARLEY_CERTIFICATE_FILE.";
+    private static final String DETAIL =
+            "This node requires a client certificate, because tls.client-certificates is set to required. For"
+                    + " the command line, set PARLEY_CERTIFICATE_FILE.";
 
     /** The attribute of a connection that holds the certificates by which it was admitted. */
     private static final String ADMITTED_BY = CertifiedOnly.class.getName();

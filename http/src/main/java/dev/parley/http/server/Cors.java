@@ -41,7 +41,8 @@ final class Cors {
             throw Problem.of(
                     ProblemType.SENT_BY_HOOK,
                     OutgoingPost.HEADER,
-                    "A node sent this request for a hook or a process, and these may not use the cluster through it.");
+                    "This request was sent by a node on behalf of a hook or a process. Such requests"
+                            + " may not call the cluster's API.");
         }
         if (!request.hasHeader("Origin")) {
             return Optional.empty();
@@ -50,7 +51,10 @@ final class Cors {
         boolean allowed =
                 origin.map(named -> allows(named) || isThisNode(named, request)).orElse(false);
         if (!allowed && (request.changes() || WebSocketHandshake.isIn(request))) {
-            throw Problem.of(ProblemType.ORIGIN_NOT_ALLOWED, "Origin", "cors.origins does not list this origin.");
+            throw Problem.of(
+                    ProblemType.ORIGIN_NOT_ALLOWED,
+                    "Origin",
+                    "The request's origin is not allowed. To allow it, add it to the setting cors.origins.");
         }
         return origin.filter(known -> allowed);
     }

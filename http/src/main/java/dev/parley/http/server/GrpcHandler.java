@@ -99,7 +99,8 @@ final class GrpcHandler extends Handler.Abstract {
             boolean isWritten = trail.answered(status);
             meters.answered(request.getMethod(), route, status, nanos.getAsLong() - began - waitedNanos);
             if (!isWritten && status == HttpStatus.OK_200) {
-                throw EtcdFailure.of(Code.UNKNOWN, "the audit log cannot be written; the call may have been done");
+                throw EtcdFailure.of(
+                        Code.UNKNOWN, "the audit log cannot be written; the request may have been applied");
             }
         }
 
@@ -127,8 +128,9 @@ final class GrpcHandler extends Handler.Abstract {
                     LOG.atError()
                             .addKeyValue("path", ApiHandler.pathOf(request))
                             .setCause(failure)
-                            .log("A request failed because of a bug.");
-                    exchange.finish(EtcdFailure.of(Code.INTERNAL, "the fault is in the node's log"), end);
+                            .log("A request failed because of an internal error.");
+                    exchange.finish(
+                            EtcdFailure.of(Code.INTERNAL, "internal error; see the node's log for details"), end);
                 }
             }
         }

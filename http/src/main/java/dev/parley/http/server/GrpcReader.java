@@ -221,7 +221,7 @@ final class GrpcReader {
         long began = node.environment().nanos().getAsLong();
         while (!hasMore()) {
             if (isWithinMessage && node.environment().nanos().getAsLong() - began > MESSAGE_NANOS_MAX) {
-                throw EtcdFailure.of(Code.DEADLINE_EXCEEDED, "the rest of the message did not come within 60s");
+                throw EtcdFailure.of(Code.DEADLINE_EXCEEDED, "the rest of the message did not arrive within 60s");
             }
             requireLeader();
         }

@@ -136,7 +136,7 @@ final class GrpcWriter {
     }
 
     private TimeoutException dropClient(Callback.Completable written) {
-        var late = new TimeoutException("the client took nothing for 60s");
+        var late = new TimeoutException("the client read nothing for 60s");
         lost.run();
         request.fail(late); // resets the stream, and fails the write when that has left
         if (!isDoneInTime(written)) {

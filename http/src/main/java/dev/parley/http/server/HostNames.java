@@ -77,13 +77,14 @@ final class HostNames {
             throw Problem.of(
                     ProblemType.MISDIRECTED_REQUEST,
                     "Host",
-                    "This node does not know the name " + name
-                            + " as one of its own. Use an IP address, or list the name in the setting http.hosts.");
+                    "This node does not accept requests for the host name " + name
+                            + ". Use an IP address, or add the name to the setting http.hosts.");
         }
         if (warned.add(name)) {
             LOG.atWarn()
                     .addKeyValue("host", name)
-                    .log("A client addresses this node by a name that is not in http.hosts and belongs to no member.");
+                    .log("A client used a host name that is not listed in http.hosts and does not belong to"
+                            + " a member.");
         }
     }
 

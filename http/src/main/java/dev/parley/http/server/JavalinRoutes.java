@@ -185,7 +185,7 @@ final class JavalinRoutes {
             try {
                 output.run();
             } catch (IOException gone) {
-                LOG.atDebug().setCause(gone).log("The client went away.");
+                LOG.atDebug().setCause(gone).log("The client disconnected.");
             }
         }
     }

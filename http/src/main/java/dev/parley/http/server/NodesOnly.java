@@ -33,7 +33,9 @@ final class NodesOnly extends Handler.Abstract.NonBlocking {
                 request,
                 response,
                 callback,
-                Problem.of(ProblemType.WRONG_SECRET, "The connection did not show the certificate of a node."));
+                Problem.of(
+                        ProblemType.WRONG_SECRET,
+                        "This endpoint is reserved for nodes, and the client did not present a node certificate."));
         return true;
     }
 

@@ -277,7 +277,7 @@ public final class ParleyHttp implements AutoCloseable {
         try {
             server.stop();
         } catch (TimeoutException slowClients) {
-            LOG.atInfo().log("Requests that had not ended in time were cut off.");
+            LOG.atInfo().log("Aborted the requests that did not finish before the shutdown timeout.");
         } catch (Exception failure) {
             throw new IllegalStateException("the server did not stop", failure);
         }

@@ -3,6 +3,7 @@ package dev.parley.http.server;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.answer.PermissionProblems;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.api.cluster.DiskReport;
@@ -47,7 +48,7 @@ final class RequestDispatcher {
     static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
     private static final Request.ClientGone RIGHT_WITHDRAWN =
-            new Request.ClientGone(new IOException("a right that the answer takes was withdrawn"));
+            new Request.ClientGone(new IOException("a permission that the response needs was revoked"));
 
     /** What other servers log for a client that did not wait for its answer. */
     private static final int CLIENT_GONE = 499;
@@ -170,7 +171,7 @@ final class RequestDispatcher {
                 authenticate(Optional.empty());
                 throw Problem.of(
                         ProblemType.NO_SUCH_ROUTE,
-                        "There is no resource under " + request.path() + "." + ResourceNames.slashHint(request.path()));
+                        "The API has no endpoint " + request.path() + "." + ResourceNames.slashHint(request.path()));
             });
         }
 
@@ -192,7 +193,7 @@ final class RequestDispatcher {
             }
             request.authenticated(caller, new CallersReplica(replica, access, caller));
             if (request.hasFragment()) {
-                throw Problem.of(ProblemType.MALFORMED_PATH, "A number sign in a path must be sent as %23.");
+                throw Problem.of(ProblemType.MALFORMED_PATH, "A # in a path must be encoded as %23.");
             }
             if (request.hasHeader("Parley-Path")) {
                 PathKeys.requireUnchanged(request.header("Parley-Path").orElseThrow(), request.path());
@@ -311,7 +312,7 @@ final class RequestDispatcher {
 
         void fail(Throwable failure) {
             switch (failure) {
-                case Problem problem -> complete(refused(request, retryableIfJwtExpired(problem)));
+                case Problem problem -> complete(refused(request, withUser(retryableIfJwtExpired(problem))));
                 case Request.ClientGone gone -> {
                     trail.answered(CLIENT_GONE);
                     sender.abort(gone);
@@ -320,9 +321,17 @@ final class RequestDispatcher {
                     complete(refused(
                             request,
                             Problem.of(
-                                    ProblemType.NOT_READY, "This node's tables are damaged and are being replaced.")));
+                                    ProblemType.NOT_READY,
+                                    "This node's data files are damaged and are being replaced. Send"
+                                            + " the request to another node.")));
                 default -> complete(internal(request, failure));
             }
+        }
+
+        private Problem withUser(Problem problem) {
+            return problem.type() == ProblemType.FORBIDDEN
+                    ? PermissionProblems.withUser(problem, request.caller().user())
+                    : problem;
         }
 
         /** A workload's file holds a newer JWT by now. After a 403, its client would give up and delete its cached configuration. */
@@ -358,11 +367,11 @@ final class RequestDispatcher {
     /** In place of an answer that nobody may have before the audit log has it. */
     private Answer notWrittenDown(Request request, Answer answer) {
         answer.stream().ifPresent(Answer.Stream::close);
-        String detail = "The node could not write this request into its audit log in time.";
+        String detail = "The node could not record this request in its audit log in time.";
         return refused(
                 request,
                 request.changes()
-                        ? Outcomes.unknown(detail + " It may have been carried out.")
+                        ? Outcomes.unknown(detail + " The request may have been applied.")
                         : Problem.of(ProblemType.AUDIT_LOG_FULL, detail));
     }
 
@@ -399,12 +408,16 @@ final class RequestDispatcher {
             PathKeys.ofPath(found.subject()); // a malformed key is reported before a wrong method
         }
         if (!route.takesRest() && found.parameters().stream().anyMatch(parameter -> parameter.contains(":"))) {
-            throw Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no such verb behind " + route.template() + ".");
+            throw Problem.of(
+                    ProblemType.NO_SUCH_ROUTE,
+                    "The endpoint " + route.template() + " does not support the action after the colon.");
         }
         if (request.method().equals("OPTIONS")) {
             return Cors.preflight(request, Answer.of(204).header("Allow", route.allow()), route.allow());
         }
-        throw Problem.of(ProblemType.METHOD_NOT_ALLOWED, route.template() + " takes " + route.allow() + ".")
+        throw Problem.of(
+                        ProblemType.METHOD_NOT_ALLOWED,
+                        route.template() + " supports only these methods: " + route.allow() + ".")
                 .withHeader("Allow", route.allow());
     }
 
@@ -414,8 +427,11 @@ final class RequestDispatcher {
                 .addKeyValue("request_id", request.id())
                 .addKeyValue("method", request.method())
                 .setCause(fault)
-                .log("A request failed because of a bug.");
+                .log("A request failed because of an internal error.");
         return refused(
-                request, Problem.of(ProblemType.INTERNAL, "The fault is in the node's log under this request_id."));
+                request,
+                Problem.of(
+                        ProblemType.INTERNAL,
+                        "The node had an internal error. For details, search the node's log for this request_id."));
     }
 }

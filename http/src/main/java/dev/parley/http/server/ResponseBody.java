@@ -37,14 +37,14 @@ final class ResponseBody extends OutputStream {
         if (length <= NEVER_REFUSED_BYTES) {
             heap.takeUnchecked(counted);
         } else if (!heap.take(counted)) {
-            throw new IOException("too many large answers are under way");
+            throw new IOException("too many large responses are in progress");
         }
         try (Blocker.Callback written = Blocker.callback()) {
             response.write(false, ByteBuffer.wrap(bytes, offset, length), written);
             written.block();
         } catch (NullPointerException aborted) {
             // Jetty has given up the request meanwhile, and forgotten its stream.
-            throw new IOException("the answer is not wanted any more", aborted);
+            throw new IOException("the response was aborted", aborted);
         } finally {
             heap.release(counted);
         }

@@ -35,7 +35,10 @@ final class ServerErrors extends ErrorHandler {
         String id = idOf(request);
         ProblemType type = type(status);
         if (type == ProblemType.INTERNAL) {
-            LOG.atError().addKeyValue("request_id", id).setCause(cause).log("The HTTP server failed on a request.");
+            LOG.atError()
+                    .addKeyValue("request_id", id)
+                    .setCause(cause)
+                    .log("The HTTP server failed to handle a request.");
         }
         answer(request, id, response, callback, Problem.of(type, detail(type, cause)));
         return true;

@@ -78,8 +78,8 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
         } catch (WebSocketClosing asked) {
             close(asked.code(), asked.reason());
         } catch (RuntimeException fault) {
-            LOG.atError().setCause(fault).log("A WebSocket was closed: handling a message failed.");
-            close(WebSocketClosing.FAULT, "the node has a fault");
+            LOG.atError().setCause(fault).log("Closed a WebSocket because a message could not be handled.");
+            close(WebSocketClosing.FAULT, "internal error");
         }
     }
 

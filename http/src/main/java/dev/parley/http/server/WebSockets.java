@@ -66,7 +66,7 @@ final class WebSockets {
 
     /** Tells the clients that the node stops, and gives them a moment to hear it. */
     void closeAll() {
-        open.forEach(connection -> connection.close(WebSocketClosing.STOPPING, "the node stops"));
+        open.forEach(connection -> connection.close(WebSocketClosing.STOPPING, "the node is stopping"));
         for (int check = 0; check < CLOSE_CHECKS_MAX && !open.isEmpty(); check++) {
             LockSupport.parkNanos(CLOSE_CHECK_NANOS);
         }

@@ -172,7 +172,7 @@ class FuzzTest {
             String answer = new String(server.rawUntilClosed(sent.toByteArray()), StandardCharsets.ISO_8859_1);
             String what = "socket " + i + ": " + shown(frames);
             assertTrue(answer.startsWith("HTTP/1.1 101 "), () -> what + "\n" + answer);
-            assertFalse(answer.contains("the node has a fault"), what);
+            assertFalse(answer.contains("internal error"), what);
         }
         assertEquals(0, server.http().faults());
     }

@@ -40,7 +40,7 @@ class RefusalCausesTest {
     @Test
     void aSlashInANameIsNamedAsTheCause() {
         assertDetail("cannot contain a slash", server.post("/v1/locks/jobs/nightly", "{}"));
-        assertDetail("A name is 1 to 128", server.post("/v1/locks/jobs%2Fnightly", "{}"));
+        assertDetail("A name must be 1 to 128", server.post("/v1/locks/jobs%2Fnightly", "{}"));
     }
 
     @Test
@@ -66,7 +66,7 @@ class RefusalCausesTest {
         HttpReply refused = server.post("/v1/chat/rooms/more/messages", "{\"text\":\"x\"}");
 
         assertEquals("limit-reached", refused.problem());
-        assertDetail("1000 rooms", refused);
+        assertDetail("1000 chat rooms", refused);
     }
 
     @Test

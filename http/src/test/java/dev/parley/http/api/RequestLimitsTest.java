@@ -88,7 +88,7 @@ class RequestLimitsTest {
                         + put("c", "x".repeat(2_000)) + "\n" + put("bulk2", "1") + "\n"
                         + put("spaces", "1") + " ".repeat(1_000) + "\n");
         String[] lines = reply.body().split("\n");
-        assertTrue(lines[5].contains("A line must have at most 1000 bytes (setting limits.request-bytes)"), lines[5]);
+        assertTrue(lines[5].contains("A line must be at most 1000 bytes (setting limits.request-bytes)"), lines[5]);
         assertEquals("{\"lines\":6,\"applied\":2,\"refused\":4,\"unknown\":0}", lines[6]);
         assertEquals(200, server.get("/v1/kv/bulk2").status());
     }

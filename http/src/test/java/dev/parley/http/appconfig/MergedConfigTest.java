@@ -125,7 +125,7 @@ class MergedConfigTest {
     @Test
     void namesOfOneLayerThatWouldShareAVariableAreRefusedWithTheirPaths() {
         assertEquals(
-                "app/0/DB_POOL and app/0/db/pool would both be called DB_POOL in this form.",
+                "app/0/DB_POOL and app/0/db/pool would both be named DB_POOL in this format. Rename one of them.",
                 assertThrows(
                                 UnrepresentableConfig.class,
                                 () -> ProgramForm.ENV.render(merge("{'db/pool':1,'DB_POOL':2}")))

@@ -113,7 +113,7 @@ final class AuditCheckTest {
                     6_000, "eve", "10.0.0.7", "PUT", "/v1/kv/<key>", List.of(), false, 200, 6, "r6");
             lines.set(6, new String(AuditLine.of(7, "n1", forged), StandardCharsets.UTF_8));
         });
-        assertEquals(List.of("audit.log: lines 6 to 9 are not those that it had on " + TOLD_LAST), check().findings());
+        assertEquals(List.of("audit.log: lines 6 to 9 have been modified since " + TOLD_LAST), check().findings());
         assertEquals(5, check().proven());
     }
 
@@ -121,7 +121,7 @@ final class AuditCheckTest {
     void aMissingEndIsFoundByTheLedger() throws IOException {
         edit(lines -> lines.subList(7, 10).clear());
         assertEquals(
-                List.of("audit.log: its end is missing; on " + TOLD_LAST + " it had 9 lines, and it has 7"),
+                List.of("audit.log: the file is truncated; on " + TOLD_LAST + " it had 9 lines, and now it has 7"),
                 check().findings());
     }
 
@@ -131,7 +131,8 @@ final class AuditCheckTest {
         try (AuditFiles files = files(AuditFiles.BYTES_MAX)) {
             append(files, 1, 1);
         }
-        assertTrue(check().findings().getFirst().startsWith("audit.log: the log began anew"), check()::toString);
+        assertTrue(
+                check().findings().getFirst().startsWith("audit.log: the audit log was restarted"), check()::toString);
     }
 
     @Test
@@ -176,7 +177,7 @@ final class AuditCheckTest {
 
         Files.delete(all.get(4));
         assertTrue(
-                check().findings().contains(all.get(5).getFileName() + ": the file before it is missing"),
+                check().findings().contains(all.get(5).getFileName() + ": the previous file is missing"),
                 check()::toString);
     }
 }

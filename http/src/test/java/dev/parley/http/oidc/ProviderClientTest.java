@@ -45,7 +45,7 @@ final class ProviderClientTest {
     void theDiscoveryDocumentCannotNameAnotherIssuerOrAnUnlistedHost() {
         String renamed = provider.discovery().replaceFirst("127.0.0.1", "localhost");
         provider.handle(TestProvider.DISCOVERY, exchange -> TestProvider.respond(exchange, 200, renamed));
-        assertFetchFails("calls itself");
+        assertFetchFails("names the issuer");
         String moved = provider.discovery().replaceFirst("127.0.0.1(:\\d+/keys)", "localhost$1");
         provider.handle(TestProvider.DISCOVERY, exchange -> TestProvider.respond(exchange, 200, moved));
         assertFetchFails("hooks.hosts");

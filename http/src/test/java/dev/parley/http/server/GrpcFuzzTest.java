@@ -152,7 +152,7 @@ class GrpcFuzzTest {
         String context = "seed " + SEED + ", " + call.rpc() + " " + Arrays.toString(Arrays.copyOf(bytes, 64));
         assertEquals(200, open.status(), context);
         assertNotNull(end.get("grpc-status"), context);
-        assertNotEquals("the fault is in the node's log", end.get("grpc-message"), context);
+        assertNotEquals("internal error; see the node's log for details", end.get("grpc-message"), context);
         return end.get("grpc-status");
     }
 

@@ -285,7 +285,7 @@ class GrpcHandlerTest {
                 .setPrevKv(true)
                 .build();
         assertEquals(
-                "A key must have at most 5 bytes (setting limits.key-bytes).",
+                "A key must be at most 5 bytes (setting limits.key-bytes).",
                 end("etcdserverpb.KV/Put", longKey).get("grpc-message"));
         RequestOp read = RequestOp.newBuilder()
                 .setRequestRange(RangeRequest.newBuilder().setKey(KEY))

@@ -208,7 +208,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             String detail = shown
                     ? whyInvalid(authorization.orElseThrow())
                     : request.certificate().isPresent()
-                            ? "The client certificate has expired, or its common name is not a user."
+                            ? "The client certificate has expired, or its common name does not match a user."
                             : "The request needs a token in the header Authorization: Bearer <token>.";
             throw unauthenticated(detail);
         }
@@ -224,7 +224,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
 
     private static String whyInvalid(String authorization) {
         return Authenticator.isBasic(authorization)
-                ? "The password of basic authentication is neither that user's password nor a valid token."
+                ? "Basic authentication failed: the password is neither the user's password nor a valid token."
                 : "The token has expired, was revoked, or does not belong to this cluster.";
     }
 
@@ -283,7 +283,8 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         if (enforces() && !rights.areCurrent()) {
             throw Problem.of(
                     ProblemType.NOT_READY,
-                    "This node cannot check permissions, because it is still starting or has been cut off for an hour.");
+                    "This node cannot check permissions, because it is still starting or has been"
+                            + " disconnected from the cluster for an hour.");
         }
     }
 

@@ -103,7 +103,8 @@ final class IssuerFields {
     private static String ca(JsonObject body) {
         String pem = body.text("ca").orElse("");
         if (Bytes.utf8(pem).size() > IssuerSettings.CA_BYTES_MAX) {
-            throw Problem.field("/ca", "ca must have at most " + IssuerSettings.CA_BYTES_MAX + " bytes.");
+            throw Problem.field(
+                    "/ca", "The CA certificates in ca must be at most " + IssuerSettings.CA_BYTES_MAX + " bytes long.");
         }
         try {
             if (body.has("ca")) {
@@ -133,7 +134,8 @@ final class IssuerFields {
             if (mappings.size() > IssuerSettings.GROUPS_MAX) {
                 throw Problem.field(
                         "/groups",
-                        "groups can have at most " + IssuerSettings.GROUPS_MAX + " pairs of a group and a role.");
+                        "groups can contain at most " + IssuerSettings.GROUPS_MAX
+                                + " mappings from a group to a role.");
             }
         }
         return mappings;

@@ -114,8 +114,8 @@ public final class Issuers implements AutoCloseable {
             if (signers.isEmpty() && !conclusive) {
                 throw Problem.of(
                         ProblemType.ISSUER_UNAVAILABLE,
-                        "The JWT's key is unknown and cannot be looked up right now."
-                                + " If this lasts, parley issuer list shows the cause.");
+                        "The JWT's key is unknown and cannot be looked up right now. If the problem"
+                                + " persists, run parley issuer list to see the cause.");
             }
         }
         if (signers.isEmpty()) {
@@ -126,7 +126,7 @@ public final class Issuers implements AutoCloseable {
 
     private List<TrustedIssuer> candidates(Jwt jwt, Predicate<TrustedIssuer> eligible) throws InvalidJwt {
         List<TrustedIssuer> candidates = new ArrayList<>();
-        var refusal = new InvalidJwt("The JWT's issuer (iss) is not the URL of an issuer of this cluster.");
+        var refusal = new InvalidJwt("The JWT's issuer (iss) is not one of the issuers that this cluster trusts.");
         for (TrustedIssuer issuer : rights.issuers().stream().filter(eligible).toList()) {
             try {
                 jwt.checkIssuedFor(issuer.settings());
@@ -206,7 +206,7 @@ public final class Issuers implements AutoCloseable {
                 .whenComplete((failure, none) -> failure.ifPresent(reason -> LOG.atWarn()
                         .addKeyValue("issuer", name)
                         .addKeyValue("why", reason)
-                        .log("the keys of an issuer could not be refreshed")));
+                        .log("Could not refresh the signing keys of an issuer.")));
     }
 
     /** Returns the reason for a failure. */

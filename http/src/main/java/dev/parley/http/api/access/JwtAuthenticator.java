@@ -47,8 +47,9 @@ final class JwtAuthenticator {
         for (Issuers.Signer signer :
                 issuers.verify(jwt, issuer -> issuer.settings().url().equals(jwt.issuer()))) {
             if (isFromSignIn(jwt, signer.issuer().settings())) {
-                throw new InvalidJwt("The JWT's claim nonce or azp shows that it was issued for a sign-in."
-                        + " People use parley login, and a workload needs its own client at the issuer.");
+                throw new InvalidJwt(
+                        "The JWT's nonce or azp claim shows that it was issued for a sign-in. To sign in as a"
+                                + " person, use parley login. A workload needs its own client at the issuer.");
             }
             Map<String, List<String>> values = new HashMap<>();
             rights.workloads().forEach((user, binding) -> {

@@ -74,7 +74,7 @@ final class OpenAnswers {
             private boolean run(Writing writing) throws IOException {
                 boolean more = writing.write();
                 if (!more && !all.remove(open)) {
-                    throw new IOException("a right was withdrawn");
+                    throw new IOException("a permission was revoked");
                 }
                 return more;
             }
@@ -113,7 +113,7 @@ final class OpenAnswers {
 
         @Override
         public void opened(WebSocketSession session) {
-            forget = add(caller, () -> session.close(WebSocketClosing.POLICY, "a right was withdrawn"));
+            forget = add(caller, () -> session.close(WebSocketClosing.POLICY, "a permission was revoked"));
             handler.opened(session);
         }
 

@@ -51,7 +51,7 @@ final class Passwords {
             throw Problem.field("/password", "A password must not be empty.");
         }
         if (password.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
-            throw Problem.field("/password", "A password must have at most " + BYTES_MAX + " bytes.");
+            throw Problem.field("/password", "A password must be at most " + BYTES_MAX + " bytes.");
         }
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);

@@ -74,7 +74,10 @@ public final class TokenResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         if (request.hasHeader("Idempotency-Key")) {
-            throw Problem.header("Idempotency-Key", "A token is told once, so its request cannot be repeated.");
+            throw Problem.header(
+                    "Idempotency-Key",
+                    "Creating a token does not support Idempotency-Key, because the token is returned only"
+                            + " once. Remove the header.");
         }
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         TokenSecret secret = TokenSecret.make(environment.secrets());
@@ -114,8 +117,8 @@ public final class TokenResource implements Resource {
             throw Problem.of(
                     ProblemType.FORBIDDEN,
                     "/ttl",
-                    "You showed a token that ends at " + Times.format(last)
-                            + ". One that it makes for the same user ends then, too; leave out the ttl.");
+                    "Your current token expires at " + Times.format(last)
+                            + ", and a new token for the same user cannot outlive it. Use a shorter ttl, or omit it.");
         }
         return asked == 0 ? last : asked;
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Reads the name, the roles and the claims of a user from a request. */
 final class UserFields {
-    private static final String RULE = "A user's name must be " + UserName.RULE + ".";
+    private static final String RULE = "A user name must be " + UserName.RULE + ".";
 
     private UserFields() {}
 

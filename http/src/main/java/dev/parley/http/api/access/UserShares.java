@@ -33,7 +33,8 @@ final class UserShares {
             if (before >= limit.max() && enforced.getAsBoolean()) {
                 throw Problem.of(
                                 ProblemType.TOO_MANY_OPEN,
-                                "The user " + user + " has " + before + " " + limit.text() + " with this node already.")
+                                "The user " + user + " already has " + before + " open " + limit.text()
+                                        + " on this node, which is the limit. Close some, or use another node.")
                         .with(json -> json.name("limit").text(limit.text()))
                         .with("max", limit.max())
                         .withHeader("Retry-After", "1");

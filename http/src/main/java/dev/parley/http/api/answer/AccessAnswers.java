@@ -58,17 +58,6 @@ public final class AccessAnswers {
         return Problem.of(type, "There is no " + what + " " + name + ".");
     }
 
-    /** @param missing the permission that would help, as people write it */
-    public static Problem denied(String missing) {
-        return denied(missing, "");
-    }
-
-    /** @param alternative continues the sentence that names the permission */
-    public static Problem denied(String missing, String alternative) {
-        return Problem.of(ProblemType.FORBIDDEN, "The request needs the permission " + missing + alternative + ".")
-                .with(json -> json.name("missing").text(missing));
-    }
-
     public static void write(JsonWriter json, Access.Entry entry) {
         writeFields(json.object(), entry);
         json.end();

@@ -13,13 +13,17 @@ public final class Compaction {
         return Problem.of(
                         ProblemType.COMPACTED,
                         field,
-                        "The history begins at revision " + compactedRevision + "; what was before is gone.")
+                        "The requested revision has been compacted. The history begins at revision " + compactedRevision
+                                + ".")
                 .with("compacted_revision", compactedRevision);
     }
 
     /** The revision does not exist yet. @param newest that exists */
     public static Problem ahead(String field, long newest) {
-        return Problem.of(ProblemType.REVISION_ABOVE_NEWEST, field, "The newest revision is " + newest + ".")
+        return Problem.of(
+                        ProblemType.REVISION_ABOVE_NEWEST,
+                        field,
+                        "The requested revision does not exist yet. The current revision is " + newest + ".")
                 .with("revision", newest);
     }
 

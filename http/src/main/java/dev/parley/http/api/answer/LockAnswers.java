@@ -58,16 +58,24 @@ public final class LockAnswers {
             case Outcome.LockHeld(List<Holder> holders, List<Waiter> waiting) ->
                 held(kindOf(command), holders, waiting);
             case Outcome.NotHolder(LockName lock, long token) ->
-                Problem.of(ProblemType.NOT_HOLDER, lock + " is not held with token " + token + " (any more).");
+                Problem.of(
+                        ProblemType.NOT_HOLDER,
+                        lock + " is not held with token " + token
+                                + ". It may have been released, or its lease may have expired.");
             case Outcome.LimitDiffers(LockName lock, int limit) ->
-                Problem.of(ProblemType.NAME_TAKEN, "/limit", lock + " is in use with limit " + limit + ".")
+                Problem.of(
+                                ProblemType.NAME_TAKEN,
+                                "/limit",
+                                lock + " is already in use with a limit of " + limit
+                                        + ". All of its clients must use the same limit.")
                         .with("limit", limit);
             case Outcome.Guarded guarded ->
                 Problem.of(
                                 ProblemType.GUARDED,
                                 "Parley-Fence",
-                                "What is below " + guarded.prefix() + " is written by the holder of lock "
-                                        + guarded.lock() + ", with its fence.")
+                                "Keys with the prefix " + guarded.prefix() + " are guarded by the lock "
+                                        + guarded.lock()
+                                        + ". Acquire the lock, and send its fencing token in the Parley-Fence header.")
                         .with(json -> json.name("lock").text(guarded.lock()));
             case Outcome.GuardUnknown(String lock, String id) ->
                 Problem.of(ProblemType.NO_SUCH_GUARD, "Lock " + lock + " has no guard " + id + ".");
@@ -75,7 +83,7 @@ public final class LockAnswers {
     }
 
     private static Problem held(LockName.Kind kind, List<Holder> holders, List<Waiter> waiting) {
-        return Problem.of(ProblemType.LOCK_HELD, "It is held by others, or others have waited longer.")
+        return Problem.of(ProblemType.LOCK_HELD, "Another client holds the lock or is ahead in the queue.")
                 .with(json -> queue(json, kind, holders, waiting));
     }
 

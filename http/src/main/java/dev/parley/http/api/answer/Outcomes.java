@@ -88,8 +88,8 @@ public final class Outcomes {
             case Outcome.EntriesLoaded loaded -> Answer.of(204).revision(loaded.revision());
             case Outcome.Compacted compacted ->
                 Answer.json(200, Compaction.answer(compacted.revision())).revision(revision);
-            case Outcome.Restored part -> throw new IllegalStateException("a part of a restore is no answer");
-            case Outcome.Proposed proposed -> throw new IllegalStateException("a proposal is no answer");
+            case Outcome.Restored part -> throw new IllegalStateException("a partial restore has no response");
+            case Outcome.Proposed proposed -> throw new IllegalStateException("a proposal has no response");
             case Outcome.ReviewStored stored -> Answer.of(204).revision(revision);
             case Outcome.SchemaStored stored ->
                 ConfigAnswers.schemaStored(stored, (ConfigCommand.PutSchema) asked.unconditional());
@@ -169,7 +169,7 @@ public final class Outcomes {
             case Outcome.Refused refused -> problem(refused, decided.revision(), asked);
             case Outcome.Replayed(long at, Outcome.Refused first) ->
                 problem(first, at, asked).withHeader(REPLAY, "true");
-            case Outcome.Done done -> throw new IllegalStateException("this is no refusal: " + done);
+            case Outcome.Done done -> throw new IllegalStateException("the outcome is not a refusal: " + done);
         };
     }
 
@@ -199,58 +199,74 @@ public final class Outcomes {
                         Problem.of(
                                 ProblemType.IDEMPOTENCY_KEY_REUSED,
                                 "Idempotency-Key",
-                                "This Idempotency-Key was used for another request."),
+                                "This Idempotency-Key was already used for a different request. Use a"
+                                        + " new key for each request."),
                         "Idempotency-Key",
-                        "belongs to one request");
+                        "must be unique for each request");
             case Outcome.RevisionGone(long compacted) -> Compaction.problem(revisionField(asked), compacted);
             case Outcome.RevisionAhead(long newest) -> Compaction.ahead(revisionField(asked), newest);
             case Outcome.ConfigChanged(Key path, long revision) ->
                 Problem.of(
                                 ProblemType.PRECONDITION_FAILED,
                                 "/unchanged",
-                                path + " was changed at revision " + revision + ".")
+                                path + " was changed at revision " + revision
+                                        + ", after this change was planned. Check the new value and try again.")
                         .with(json -> json.name("path").text(path.toString()))
                         .with("revision", revision);
             case Outcome.RangeTooLarge(long max) ->
                 rule(
                         Problem.of(
                                 ProblemType.RANGE_TOO_LARGE,
-                                "A transaction deletes at most " + max
-                                        + " keys, and fewer when their values are large."),
+                                "A transaction can delete at most " + max
+                                        + " keys, and fewer if their values are large. Delete the range outside a"
+                                        + " transaction."),
                         "/success",
-                        "deletes at most " + max + " keys");
+                        "must delete at most " + max + " keys");
             case Outcome.AnswerTooLarge(long max) ->
                 rule(
                         Problem.of(
-                                ProblemType.ANSWER_TOO_LARGE, "The response would be larger than " + max + " bytes."),
+                                ProblemType.ANSWER_TOO_LARGE,
+                                "The response would be larger than " + max
+                                        + " bytes. Read fewer keys in each request."),
                         "/success",
-                        "answers with at most " + max + " bytes");
+                        "must return at most " + max + " bytes");
             case Outcome.LimitReached(String limit, long max) ->
                 Problem.of(ProblemType.LIMIT_REACHED, "The limit of " + max + " " + limit + " has been reached.")
                         .with(json -> json.name("limit").text(limit));
             case Outcome.PathConflict(Key path, Key other)
             when !asked.readable().test(other) ->
-                Problem.of(ProblemType.PATH_CONFLICT, path + " conflicts with a path that you may not read.");
+                Problem.of(
+                        ProblemType.PATH_CONFLICT,
+                        path + " conflicts with a path that you may not read. A path cannot be both an entry and a"
+                                + " directory.");
             case Outcome.PathConflict(Key path, Key other) ->
-                Problem.of(ProblemType.PATH_CONFLICT, path + " conflicts with " + other + ".")
+                Problem.of(
+                                ProblemType.PATH_CONFLICT,
+                                path + " conflicts with " + other + ". A path cannot be both an entry and a directory.")
                         .with(json -> json.name("path").text(other.toString()));
             case Outcome.QuorumImpossible(int required, int voters) ->
                 rule(
                         Problem.of(
                                 ProblemType.QUORUM_TOO_LARGE,
                                 "quorum",
-                                "The quorum of " + required + " exceeds the number of voters, which is " + voters
+                                "The quorum of " + required + " exceeds the number of members, which is " + voters
                                         + "."),
                         "quorum",
-                        "is at most the number of members");
+                        "must not exceed the number of members");
             case Outcome.SchemaUnknown(Key prefix) ->
                 Problem.of(ProblemType.NO_SUCH_SCHEMA, "There is no schema for " + prefix + ".");
             case Outcome.InRollout(Key path, long rollout)
             when !asked.readable().test(path) ->
-                Problem.of(ProblemType.IN_ROLLOUT, "Roll-out " + rollout + " changes a path that you may not read.")
+                Problem.of(
+                                ProblemType.IN_ROLLOUT,
+                                "This change conflicts with roll-out " + rollout
+                                        + ", which is changing a path that you may not read. Wait for the roll-out to end.")
                         .with(json -> json.name("rollout").text(Long.toString(rollout)));
             case Outcome.InRollout(Key path, long rollout) ->
-                Problem.of(ProblemType.IN_ROLLOUT, "Roll-out " + rollout + " changes " + path + ".")
+                Problem.of(
+                                ProblemType.IN_ROLLOUT,
+                                "Roll-out " + rollout + " is still changing " + path
+                                        + ". Wait for the roll-out to end, or abort it.")
                         .with(json -> json.name("path").text(path.toString()))
                         .with(json -> json.name("rollout").text(Long.toString(rollout)));
             case Outcome.RolloutUnknown(long rollout) ->
@@ -265,18 +281,24 @@ public final class Outcomes {
             case Outcome.LockRefused lock -> LockAnswers.problem(lock, asked.command());
             case Outcome.AccessUnknown unknown -> AccessAnswers.unknown(unknown);
             case Outcome.AccessRefused(String why) -> Problem.of(ProblemType.ACCESS_REFUSED, why);
-            case Outcome.Denied(String missing) -> AccessAnswers.denied(missing);
+            case Outcome.Denied(String missing) -> PermissionProblems.ofCommand(missing);
             case Outcome.MemberUnknown(String node) ->
-                Problem.of(ProblemType.NO_SUCH_MEMBER, "No member " + node + " is registered.");
+                Problem.of(ProblemType.NO_SUCH_MEMBER, "The cluster has no member " + node + ".");
             case Outcome.StampTooFar(long stamp, long stampMax) ->
-                Problem.of(ProblemType.STAMP_TOO_FAR, "/stamp", "stamp must currently be at most " + stampMax + ".")
+                Problem.of(
+                                ProblemType.STAMP_TOO_FAR,
+                                "/stamp",
+                                "The entry's stamp is too far ahead. The highest stamp that the ledger currently accepts is "
+                                        + stampMax + ".")
                         .with(json -> {
                             json.name("errors").array().object();
                             json.name("field").text("/stamp").name("rule").text("at most " + stampMax);
                             json.end().endArray();
                         });
             case Outcome.LedgerMoved(String ledger, long count) ->
-                Problem.of(ProblemType.SUPERSEDED, ledger + " now has " + count + " entries.");
+                Problem.of(
+                        ProblemType.SUPERSEDED,
+                        "The ledger " + ledger + " was changed by another request, and now has " + count + " entries.");
             case Outcome.Superseded(String why) -> Problem.of(ProblemType.SUPERSEDED, why + ".");
         };
     }
@@ -318,7 +340,9 @@ public final class Outcomes {
     }
 
     private static String found(long actual) {
-        return actual == 0 ? "The resource does not exist." : "The resource is at revision " + actual + ".";
+        return actual == 0
+                ? "The precondition failed because the resource does not exist."
+                : "The precondition failed because the resource is at revision " + actual + ".";
     }
 
     private static Optional<String> failedHeader(Command command) {
@@ -344,16 +368,18 @@ public final class Outcomes {
     /** The problem of a request that this node did not accept. Nothing was changed. */
     public static Problem refusal(Refusal why) {
         return switch (why) {
-            case NOT_READY -> Problem.of(ProblemType.NOT_READY, "The node is not ready; /readyz says what is missing.");
+            case NOT_READY -> Problem.of(ProblemType.NOT_READY, "The node is not ready. GET /readyz shows the reason.");
             case NO_QUORUM -> Problem.of(ProblemType.NO_QUORUM, "ZooKeeper is unreachable or has no quorum.");
             case QUEUE_FULL ->
                 Problem.of(
                         ProblemType.QUEUE_FULL,
-                        "Too many requests are waiting; the setting requests.queue-max limits the writes.");
+                        "Too many requests are waiting on this node. Try again later. The setting"
+                                + " requests.queue-max limits the number of queued writes.");
             case LOG_FULL ->
                 Problem.of(
                         ProblemType.LOG_FULL,
-                        "The log has reached log.bytes-max; trim_held_by in /v1/status lists the nodes that lag behind.");
+                        "The replicated log has reached its size limit (log.bytes-max). The field"
+                                + " trim_held_by in /v1/status lists the lagging nodes that prevent trimming.");
             case DISK_FULL ->
                 Problem.of(
                         ProblemType.DISK_FULL,
@@ -361,14 +387,18 @@ public final class Outcomes {
             case ENSEMBLE_QUOTA ->
                 Problem.of(
                         ProblemType.ZOOKEEPER_QUOTA,
-                        "ZooKeeper's hard quota for this cluster is used up. Trimming the log frees some of it; if this"
-                                + " lasts, have the quota raised.");
+                        "ZooKeeper's hard quota for this cluster is used up. Space is freed when the"
+                                + " log is trimmed. If the problem persists, ask ZooKeeper's administrator to"
+                                + " raise the quota.");
             case TOO_LARGE ->
-                Problem.of(ProblemType.BODY_TOO_LARGE, "The command exceeds the maximum size of a log entry.");
+                Problem.of(
+                        ProblemType.BODY_TOO_LARGE,
+                        "The write exceeds the maximum size of a log entry. Split it into smaller writes.");
             case UPGRADE_UNFINISHED ->
                 Problem.of(
                         ProblemType.NOT_READY,
-                        "All members must be upgraded first; format_level in /v1/members shows which are not.");
+                        "This feature is not available until all members have been upgraded. The field"
+                                + " format_level in /v1/members shows which members are older.");
             case NO_RIGHT ->
                 Problem.of(ProblemType.FORBIDDEN, "A permission was revoked while the request was waiting.");
             case ENFORCEMENT_BEGAN ->

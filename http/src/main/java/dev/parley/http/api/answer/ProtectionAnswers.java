@@ -57,8 +57,8 @@ final class ProtectionAnswers {
                         ProblemType.REVIEW_OUTDATED,
                         authorLostPermission
                                 ? "The author of review " + id + " no longer has the permissions for its change."
-                                : "The configuration on which review " + id
-                                        + " is based has changed. Request the change again.");
+                                : "The configuration has changed since review " + id
+                                        + " was opened. Request a new review.");
             case Outcome.NotAnApprover(boolean isAuthor, List<String> roles) ->
                 Problem.of(
                         ProblemType.NOT_AN_APPROVER,
@@ -81,7 +81,8 @@ final class ProtectionAnswers {
 
     private static String reviewRule(Command command) {
         if (command instanceof ConfigCommand.PutSchema || command instanceof ConfigCommand.DeleteSchema) {
-            return "The schema of a prefix cannot be reviewed, so changing it needs an exempt user or an emergency.";
+            return "A change to the schema of a prefix cannot be reviewed. Make the change as an exempt user,"
+                    + " or declare an emergency.";
         }
         return command instanceof RolloutCommand.SteerRollout
                 ? "The roll-out lacks the required approvals. Abort it and request a review."

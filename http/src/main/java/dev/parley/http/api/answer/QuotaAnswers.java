@@ -64,7 +64,7 @@ public final class QuotaAnswers {
 
     /** For people. */
     public static String sentence(Outcome.QuotaExceeded quota) {
-        return "The quota for " + Quotas.keyOf(quota.prefix()) + " has no room for this; " + quota.used() + " of "
+        return "The write would exceed the quota for " + Quotas.keyOf(quota.prefix()) + ": " + quota.used() + " of "
                 + quota.max() + " " + quota.what() + " are in use.";
     }
 }

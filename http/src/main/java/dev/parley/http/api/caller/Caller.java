@@ -1,6 +1,6 @@
 package dev.parley.http.api.caller;
 
-import dev.parley.http.api.answer.AccessAnswers;
+import dev.parley.http.api.answer.PermissionProblems;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
@@ -195,17 +195,12 @@ public final class Caller {
     }
 
     private Problem refusal(Need need, Permission missing) {
-        // Without this hint, an administrator would grant the permission for all names.
-        String alternative = need instanceof Need.Somewhere somewhere
-                        && somewhere.suggested().equals(KeyRange.ALL)
-                ? ", or the same permission for only the names that the request concerns"
-                : "";
         return user.isEmpty()
                 ? Problem.of(
                                 ProblemType.UNAUTHENTICATED,
                                 "The request needs a token in the header Authorization: Bearer <token>.")
                         .withHeader("WWW-Authenticate", "Bearer")
-                : AccessAnswers.denied(missing.toString(), alternative);
+                : PermissionProblems.of(user, need, missing);
     }
 
     /** Whether a list may show this name. */

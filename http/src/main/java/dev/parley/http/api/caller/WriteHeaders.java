@@ -53,7 +53,7 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
                 new String(sent, TextEncoding.isUtf8(sent) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
         if (author.codePointCount(0, author.length()) > AUTHOR_CHARS_MAX) {
             throw Problem.header(
-                    "Parley-Author", "Parley-Author must have at most " + AUTHOR_CHARS_MAX + " characters.");
+                    "Parley-Author", "Parley-Author must be at most " + AUTHOR_CHARS_MAX + " characters long.");
         }
         return author;
     }
@@ -78,7 +78,9 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
             }
         }
         if (fences.size() > Limits.FENCES_PER_COMMAND_MAX) {
-            throw Problem.header("Parley-Fence", "At most " + Limits.FENCES_PER_COMMAND_MAX + " fences.");
+            throw Problem.header(
+                    "Parley-Fence",
+                    "Parley-Fence can contain at most " + Limits.FENCES_PER_COMMAND_MAX + " fencing tokens.");
         }
         return List.copyOf(fences);
     }
@@ -92,7 +94,8 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
         if (!KINDS.contains(kind) || !NAME.matcher(name).matches() || token.isEmpty()) {
             throw Problem.header(
                     "Parley-Fence",
-                    "Parley-Fence must be <lock>:<token> or <kind>/<name>:<token>, kind lock, semaphore, election or process.");
+                    "Parley-Fence must be <lock>:<token> or <kind>/<name>:<token>, where <kind> is"
+                            + " lock, semaphore, election or process.");
         }
         return new Submission.Fence(kind, name, token.get());
     }

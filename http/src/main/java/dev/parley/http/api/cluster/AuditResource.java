@@ -80,6 +80,7 @@ public final class AuditResource implements Resource {
 
     private static AuditPage.Cursor cursor(String text) {
         return AuditPage.Cursor.parse(text)
-                .orElseThrow(() -> Problem.parameter("before", "before must be the field next of an earlier page."));
+                .orElseThrow(() ->
+                        Problem.parameter("before", "before must be the value of \"next\" from the previous page."));
     }
 }

@@ -48,7 +48,7 @@ public final class EventsResource implements Resource {
         Params params = request.params(PARAMETERS);
         String category = params.text("category").orElse("");
         if (!category.isEmpty() && !CATEGORIES.contains(category)) {
-            throw Problem.parameter("category", "category must be " + String.join(", ", CATEGORIES) + ".");
+            throw Problem.parameter("category", "category must be one of " + String.join(", ", CATEGORIES) + ".");
         }
         int limit =
                 (int) params.number("limit", 1, LIMIT_MAX).orElse(LIMIT_USUAL).longValue();

@@ -31,7 +31,7 @@ record HookDiagnosis(List<String> hosts, Supplier<AddressRule> rule) {
         Map<String, String> obstacles = new HashMap<>();
         for (Hook hook : hooks) {
             if (hook.events().stream().allMatch(event -> event.startsWith("breaker_"))) {
-                obstacles.put(hook.id(), "Events of the category hooks are never delivered.");
+                obstacles.put(hook.id(), "Events in the category \"hooks\" are never delivered to hooks.");
             }
             HookTarget.of(hook.url())
                     .map(refusals::get)

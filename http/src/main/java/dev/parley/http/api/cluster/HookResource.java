@@ -150,12 +150,13 @@ public final class HookResource implements Resource {
     private static HookScope scope(JsonObject body) {
         String prefix = body.text("prefix").orElse("");
         if (prefix.contains("*") || Bytes.utf8(prefix).size() > Key.SIZE_BYTES_MAX) {
-            throw Problem.field("/prefix", "prefix must be the beginning of a path, such as orders/, without a star.");
+            throw Problem.field(
+                    "/prefix", "prefix must be the beginning of a path, such as orders/, without a wildcard (*).");
         }
         List<String> profiles = body.texts("profiles", Limits.LABELS_MAX);
         for (int i = 0; i < profiles.size(); i++) {
             if (!ProfilePaths.isProfile(profiles.get(i))) {
-                throw Problem.field("/profiles/" + i, "A profile must be " + LayerNames.RULE + ".");
+                throw Problem.field("/profiles/" + i, "A profile name must be " + LayerNames.RULE + ".");
             }
             if (!ProfilePaths.mayFeed(profiles.get(i), Bytes.utf8(prefix))) {
                 throw Problem.field(
@@ -178,7 +179,8 @@ public final class HookResource implements Resource {
 
     private static void checkEvent(String event, HookScope scope) {
         if (event.equals("*")) {
-            throw Problem.field("/event", "* cannot be combined with other events.");
+            throw Problem.field(
+                    "/event", "The wildcard * already selects all events, and cannot be combined with event names.");
         }
         if (!Event.NAMES_FOR_HOOKS.contains(event)) {
             String hint = Nearest.hint(event, Event.NAMES_FOR_HOOKS);
@@ -189,7 +191,8 @@ public final class HookResource implements Resource {
         if (scope.isLimited() && !HookScope.appliesTo(event)) {
             throw Problem.field(
                     "/event",
-                    event + " is not about the configuration, so a hook with a prefix or profiles never gets it.");
+                    event + " is not a configuration event, so a hook with a prefix or profiles would never"
+                            + " receive it.");
         }
     }
 
@@ -204,11 +207,13 @@ public final class HookResource implements Resource {
                                 + " characters, without credentials or a fragment."));
         if (!target.isAmong(hosts)) {
             throw notAllowed(
-                    "The setting hooks.hosts does not allow " + target + ".", "the host must be one of hooks.hosts");
+                    "The setting hooks.hosts does not allow " + target + ".", "the host must be listed in hooks.hosts");
         }
         if (AddressRule.isNeverCalled(target.host())) {
             throw notAllowed(
-                    "Nodes never call " + target.host() + ", because clouds tell machines their credentials there.",
+                    "Nodes never call " + target.host()
+                            + ", because cloud providers serve machine credentials at link-local and metadata"
+                            + " addresses.",
                     "the host must not be link-local");
         }
         return url;

@@ -33,7 +33,7 @@ public final class InternalResource implements Resource {
             throw Problem.of(
                     ProblemType.WRONG_SECRET,
                     InternalAnswers.SECRET_HEADER,
-                    "Below /internal the cluster's secret must be shown.");
+                    "Requests to /internal are reserved for nodes, and must include the cluster secret.");
         }
     }
 

@@ -58,7 +58,8 @@ public final class LeaderResource implements Resource {
     }
 
     private static Problem nobody() {
-        return Problem.of(ProblemType.NO_LEADER, "Nobody leads at the moment; reads and writes need no leader.");
+        return Problem.of(
+                ProblemType.NO_LEADER, "The cluster currently has no leader. Reads and writes do not need one.");
     }
 
     private Answer resign(Context ctx) {

@@ -86,7 +86,7 @@ public final class LinkResource implements Resource {
 
         @Override
         public void text(String message) {
-            throw new WebSocketClosing(WebSocketClosing.POLICY, "a link takes binary messages");
+            throw new WebSocketClosing(WebSocketClosing.POLICY, "links between nodes accept only binary messages");
         }
 
         @Override

@@ -96,7 +96,8 @@ public final class MemberResource implements Resource {
         try (OpenRead read = level.open(request.replica())) {
             Optional<Member> member = Members.find(read.view(), id).filter(found -> isThere(read.view(), found.node()));
             if (member.isEmpty()) {
-                throw read.mark(Problem.of(ProblemType.NO_SUCH_MEMBER, "No member " + id + " is there."));
+                throw read.mark(Problem.of(
+                        ProblemType.NO_SUCH_MEMBER, "Node " + id + " is down, or is not a member of the cluster."));
             }
             JsonWriter json = new JsonWriter(256);
             write(json, read.view(), member.get(), facts.voters().count());
@@ -159,7 +160,8 @@ public final class MemberResource implements Resource {
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         if (facts.alive().contains(id)) {
-            throw Problem.of(ProblemType.MEMBER_ALIVE, "Member " + id + " is alive; stop it first.");
+            throw Problem.of(
+                    ProblemType.MEMBER_ALIVE, "Member " + id + " is still running. Stop it before you remove it.");
         }
         voterChanges.demoteBeforeRemoval(request, id, timeout);
         Command command = new MemberCommand.RemoveMember(id);
@@ -171,7 +173,8 @@ public final class MemberResource implements Resource {
         if (!NAME.matcher(id).matches()) {
             throw Problem.of(
                     ProblemType.MALFORMED_PATH,
-                    "A member's id is 1 to 128 letters, digits, dots, dashes and underscores, and starts with a letter or digit.");
+                    "A member id must be 1 to 128 letters, digits, dots, dashes and underscores,"
+                            + " starting with a letter or digit.");
         }
         return id;
     }

@@ -48,45 +48,66 @@ public final class Meters {
 
     public Meters(Replica replica, NodeFacts facts, StatusBoard board, WatcherRegistry watches) {
         this.replica = replica;
-        status("parley.ready", "1 when linearizable reads and writes are served", status -> bit(status.ready()));
-        status("parley.leader", "1 when this node leads", status -> bit(status.leader()));
-        status("parley.epoch", "in which this node leads, 0 when it does not", Replica.Status::epoch);
-        status("parley.applied.index", "of the log, up to which this node has applied", Replica.Status::appliedIndex);
-        status("parley.revision", "newest revision on this node", Replica.Status::revision);
-        bytes("parley.log.live", "of the log that are not trimmed", () -> replica.status()
+        status(
+                "parley.ready",
+                "Whether this node serves writes and linearizable reads (1) or not (0).",
+                status -> bit(status.ready()));
+        status("parley.leader", "Whether this node is the leader (1) or not (0).", status -> bit(status.leader()));
+        status("parley.epoch", "The leader epoch if this node is the leader, otherwise 0.", Replica.Status::epoch);
+        status(
+                "parley.applied.index",
+                "Index of the last log entry that this node has applied.",
+                Replica.Status::appliedIndex);
+        status("parley.revision", "The current revision on this node.", Replica.Status::revision);
+        bytes("parley.log.live", "Size in bytes of the log entries that have not been trimmed.", () -> replica.status()
                 .logBytesLive());
         gauge(
                 "parley.zookeeper.connected",
-                "1 while ZooKeeper is in reach",
+                "Whether this node is connected to ZooKeeper (1) or not (0).",
                 () -> bit(facts.zookeeper().state().equals("connected")));
-        gauge("parley.peers.suspected", "peers that do not answer probes", () -> facts.suspected()
+        gauge("parley.peers.suspected", "Number of peers that are not responding to probes.", () -> facts.suspected()
                 .size());
         gauge(
                 "parley.history.conflicts",
-                "nodes that hold a different history than this node",
+                "Number of nodes whose history conflicts with this node's history.",
                 () -> facts.historyConflicts().size());
-        gauge("parley.subsystems.missing", "parts of this node that do not work", () -> board.subsystems()
-                .missing()
-                .size());
+        gauge(
+                "parley.subsystems.missing",
+                "Number of this node's components that are not working.",
+                () -> board.subsystems().missing().size());
         gauge(
                 "parley.exposed",
-                "1 when other machines can reach this node without TLS or without rights",
+                "Whether other machines can reach this node without TLS or without access control (1) or not (0).",
                 () -> bit(facts.isExposed()));
-        voters(facts, "parley.voters", "voters of the embedded ensemble", VoterCount::total);
-        voters(facts, "parley.voters.live", "voters that are up", VoterCount::live);
+        voters(facts, "parley.voters", "Number of voters in the embedded ZooKeeper ensemble.", VoterCount::total);
+        voters(facts, "parley.voters.live", "Number of voters that are up.", VoterCount::live);
         voters(
                 facts,
                 "parley.failures.tolerated",
-                "nodes that may still fail before the voters or the members lose their majority",
+                "Number of additional nodes that can fail without the voters or the members losing"
+                        + " their majority.",
                 count -> FailureTolerance.of(count, replica, facts));
-        gauge("parley.watches", "watches of this node", () -> watches.list().size());
-        gauge("parley.watch.lag.revisions", "of the watch that is most behind", () -> watchLag(replica, watches));
-        gauge("parley.rollouts", "roll-outs of the configuration under way", () -> rollouts(replica, true));
-        gauge("parley.rollouts.stopped", "remembered roll-outs that clients stopped", () -> rollouts(replica, false));
-        seconds("parley.apply.lag", "since this node last knew that it was current", () -> ageSeconds(replica));
-        seconds("parley.uptime", "since the process began", () -> facts.uptime().toMillis() / 1_000.0);
+        gauge("parley.watches", "Number of open watches on this node.", () -> watches.list()
+                .size());
+        gauge(
+                "parley.watch.lag.revisions",
+                "Number of revisions by which the slowest watch lags behind.",
+                () -> watchLag(replica, watches));
+        gauge("parley.rollouts", "Number of configuration roll-outs in progress.", () -> rollouts(replica, true));
+        gauge(
+                "parley.rollouts.stopped",
+                "Number of retained roll-outs that were stopped automatically.",
+                () -> rollouts(replica, false));
+        seconds(
+                "parley.apply.lag",
+                "Seconds since this node last confirmed that it was up to date.",
+                () -> ageSeconds(replica));
+        seconds(
+                "parley.uptime",
+                "Seconds since the node's process started.",
+                () -> facts.uptime().toMillis() / 1_000.0);
         trimHeldBy = MultiGauge.builder("parley.trim.held.by")
-                .description("1 for each node whose tables hold the log back")
+                .description("Set to 1 for each lagging node that prevents the log from being trimmed.")
                 .register(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
@@ -96,14 +117,14 @@ public final class Meters {
     public void certificate(Supplier<Instant> expiry, LongSupplier epochMillis) {
         seconds(
                 "parley.tls.expiry",
-                "until the first certificate that this node depends on expires",
+                "Seconds until the earliest expiry of a certificate that this node depends on.",
                 () -> (expiry.get().toEpochMilli() - epochMillis.getAsLong()) / 1_000.0);
     }
 
     /** From now on also tells how much of the audit log was lost. */
     public void audit(AuditLog log) {
         FunctionCounter.builder("parley.audit.dropped", log, AuditLog::dropped)
-                .description("requests that are missing in the audit log")
+                .description("Number of requests that could not be recorded in the audit log.")
                 .register(registry);
     }
 
@@ -150,7 +171,8 @@ public final class Meters {
 
     private Timer timer(Kind kind) {
         return Timer.builder("parley.http.requests")
-                .description("until the answer, or its beginning, without what clients let requests wait for")
+                .description("Time until a response is sent or starts streaming, excluding waits that the client"
+                        + " requested, such as long polls.")
                 .tags("method", kind.method(), "route", kind.route(), "status", Integer.toString(kind.status()))
                 .register(registry);
     }

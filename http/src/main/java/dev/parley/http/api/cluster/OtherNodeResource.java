@@ -106,12 +106,14 @@ public final class OtherNodeResource implements Resource {
                 return handler;
             }
         }
-        throw new IllegalStateException("nobody answers " + method + " " + path);
+        throw new IllegalStateException("no handler for " + method + " " + path);
     }
 
     private String urlOf(String node) {
         StateView newest = replica.view()
-                .orElseThrow(() -> Problem.of(ProblemType.NOT_READY, "This node does not know the members yet."));
+                .orElseThrow(() -> Problem.of(
+                        ProblemType.NOT_READY,
+                        "This node has not loaded the list of members yet. Try again when the node is ready."));
         try (newest) {
             return Members.find(newest, node)
                     .map(member -> peers.url(member.url()))
@@ -142,7 +144,9 @@ public final class OtherNodeResource implements Resource {
 
     private static Problem unanswered(Request request, String node) {
         return request.changes()
-                ? Problem.of(ProblemType.UNKNOWN_OUTCOME, "Node " + node + " was asked, but did not answer.")
-                : Problem.of(ProblemType.NOT_READY, "Node " + node + " does not answer.");
+                ? Problem.of(
+                        ProblemType.UNKNOWN_OUTCOME,
+                        "The request was forwarded to node " + node + ", which did not respond.")
+                : Problem.of(ProblemType.NOT_READY, "Node " + node + " is not responding.");
     }
 }

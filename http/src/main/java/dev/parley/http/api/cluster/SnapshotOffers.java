@@ -39,7 +39,7 @@ public interface SnapshotOffers {
         return new SnapshotOffers() {
             @Override
             public Offered offer(UUID log, long above) {
-                return new Offered.Not("this node has none");
+                return new Offered.Not("this node has no snapshot to offer");
             }
 
             @Override

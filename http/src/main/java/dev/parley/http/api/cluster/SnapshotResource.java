@@ -43,7 +43,7 @@ public final class SnapshotResource implements Resource {
         Params params = request.params(List.of("log", "above"));
         UUID log = params.text("log")
                 .flatMap(SnapshotResource::uuid)
-                .orElseThrow(() -> Problem.parameter("log", "log must be the id of a log."));
+                .orElseThrow(() -> Problem.parameter("log", "log must be the UUID of a replicated log."));
         long above = params.number("above", 0, Long.MAX_VALUE).orElse(0L);
         return switch (internal.snapshots().offer(log, above)) {
             case SnapshotOffers.Offered.Made(SnapshotOffers.Offer offer) -> {
@@ -70,11 +70,14 @@ public final class SnapshotResource implements Resource {
         String id = ctx.pathParam("id");
         InternalResource.requireSecret(request, internal);
         Params params = request.params(List.of("file", "from"));
-        String file = params.text("file").orElseThrow(() -> Problem.parameter("file", "file must name a file."));
+        String file = params.text("file")
+                .orElseThrow(() -> Problem.parameter("file", "file must be the name of a file in the snapshot."));
         long from = params.number("from", 0, Long.MAX_VALUE).orElse(0L);
         byte[] part = internal.snapshots()
                 .read(id, file, from, PART_BYTES_MAX)
-                .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROUTE, "There is no such offer, or no such file."));
+                .orElseThrow(() -> Problem.of(
+                        ProblemType.NO_SUCH_ROUTE,
+                        "The snapshot is no longer offered, or does not contain this file."));
         return Answer.of(200).body("application/octet-stream", part);
     }
 

@@ -61,7 +61,8 @@ public final class VoterResource implements Resource {
         String former = MemberResource.id(ctx.pathParam("id"));
         String successor = params.text("by")
                 .filter(node -> MemberResource.NAME.matcher(node).matches() && !node.equals(former))
-                .orElseThrow(() -> Problem.parameter("by", "by must be the id of another member."));
+                .orElseThrow(() -> Problem.parameter(
+                        "by", "The parameter \"by\" must be the id of another member, which will replace the voter."));
         return answer(request, params, VoterChange.replace(former, successor));
     }
 
@@ -86,7 +87,7 @@ public final class VoterResource implements Resource {
 
     private void apply(ApiRequest request, VoterChange change, Duration timeout) {
         if (request.hasHeader("Parley-Fence")) {
-            throw Problem.header("Parley-Fence", "A change of the voters cannot be fenced.");
+            throw Problem.header("Parley-Fence", "Changing the voters does not support the Parley-Fence header.");
         }
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             change.promoted().ifPresent(node -> requireMember(read.view(), node));
@@ -101,7 +102,8 @@ public final class VoterResource implements Resource {
             case ChangeResult.Refused(String reason) ->
                 throw Problem.of(ProblemType.VOTER_CHANGE_REFUSED, reason + ".");
             case ChangeResult.Unavailable unavailable ->
-                throw Problem.of(ProblemType.NO_QUORUM, "The voters were not changed: this node does not reach them.");
+                throw Problem.of(
+                        ProblemType.NO_QUORUM, "The voters were not changed, because this node cannot reach them.");
             case ChangeResult.Unknown(String reason) ->
                 throw Problem.of(
                         ProblemType.UNKNOWN_OUTCOME,

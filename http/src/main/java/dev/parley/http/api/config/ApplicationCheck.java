@@ -83,7 +83,7 @@ final class ApplicationCheck {
             Optional<Bytes> proposed = layers.schemaOf(application, inOrder(Set.of()));
             Optional<String> malformation = proposed.flatMap(json -> ApplicationSchema.malformation(checker, json));
             malformation.ifPresent(
-                    why -> faults.add(new Fault(schemaPath, "This is not a valid JSON Schema: " + why + ".")));
+                    why -> faults.add(new Fault(schemaPath, "The schema is not a valid JSON Schema: " + why + ".")));
             if (proposed.isEmpty() || malformation.isPresent()) {
                 return;
             }

@@ -84,14 +84,14 @@ public final class ConfigAckResource implements Resource {
     private static String client(JsonObject body) {
         String client = body.requiredText("client");
         if (!ResourceNames.isName(client)) {
-            throw Problem.field("/client", "client must be a name.");
+            throw Problem.field("/client", "client must be a valid client name, such as orders-1.");
         }
         return client;
     }
 
     private static ConfigScope scope(JsonObject body) {
         if (body.has("path") == body.has("prefix")) {
-            throw Problem.field("", "Exactly one of path and prefix must be given.");
+            throw Problem.field("", "Specify either path or prefix, but not both.");
         }
         if (body.has("path")) {
             return ConfigScope.path(PathKeys.ofField("/path", body.requiredText("path")));
@@ -114,7 +114,7 @@ public final class ConfigAckResource implements Resource {
     static String reason(JsonObject body) {
         String reason = body.text("reason").orElse("");
         if (reason.length() > REASON_CHARS_MAX) {
-            throw Problem.field("/reason", "reason must have at most " + REASON_CHARS_MAX + " characters.");
+            throw Problem.field("/reason", "reason must be at most " + REASON_CHARS_MAX + " characters long.");
         }
         return reason;
     }
@@ -133,7 +133,8 @@ public final class ConfigAckResource implements Resource {
         Predicate<ConfigAck> wanted = wanted(request.caller(), params);
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
         Optional<Cursor> after = params.text("after").map(text -> Cursor.decode(text, range, false)
-                .orElseThrow(() -> Problem.parameter("after", "after must be the next of a page of this list.")));
+                .orElseThrow(() -> Problem.parameter(
+                        "after", "after must be the value of \"next\" from the previous page of this list.")));
         ReadLevel level = ReadLevel.of(params);
         try (OpenRead read =
                 after.map(cursor -> level.at(cursor.revision())).orElse(level).open(request.replica())) {

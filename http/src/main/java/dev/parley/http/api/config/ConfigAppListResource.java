@@ -83,6 +83,7 @@ public final class ConfigAppListResource implements Resource {
         }
         throw read.mark(Problem.of(
                 ProblemType.ANSWER_TOO_LARGE,
-                "The configuration has more than " + SEEKS_MAX + " layers and entries outside of layers."));
+                "The applications cannot be listed, because the configuration has more than " + SEEKS_MAX
+                        + " layers and entries outside layers."));
     }
 }

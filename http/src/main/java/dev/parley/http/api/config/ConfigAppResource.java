@@ -90,7 +90,9 @@ public final class ConfigAppResource implements Resource {
             default -> {
                 ProgramForm form = ProgramForm.named(name)
                         .orElseThrow(() -> Problem.parameter(
-                                "as", "as must be one of flat, tree, yaml, properties, env, layers, explain."));
+                                "as",
+                                "The parameter \"as\" must be one of flat, tree, yaml, properties, env,"
+                                        + " layers, explain."));
                 yield layers ->
                         Answer.of(200).stored(form.mediaType(), layers.body(name, () -> form.render(layers.merged())));
             }

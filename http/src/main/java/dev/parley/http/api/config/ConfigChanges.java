@@ -114,7 +114,9 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
             }
             if (nanos.getAsLong() - deadline >= 0) {
                 throw Problem.of(
-                        ProblemType.TIMED_OUT, "Other changes of the same applications kept overtaking this change.");
+                        ProblemType.TIMED_OUT,
+                        "The change timed out because other changes kept modifying the same"
+                                + " applications. Try again.");
             }
         }
     }
@@ -191,9 +193,12 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
             case Agreement.NotProposed not -> problem(not.result(), asked);
             case Agreement.NotCommitted not -> problem(not.proposal(), asked);
             case Agreement.Undecided(long id) ->
-                Outcomes.unknown("Too few members voted in time, and the proposal could not be ended either.")
+                Outcomes.unknown("Too few members voted in time, and the proposal could not be aborted. The change may"
+                                + " still take effect.")
                         .with(json -> json.name("proposal").text(Long.toString(id)));
-            case Agreement.Forgotten(long id) -> Outcomes.unknown("Proposal " + id + " is not remembered any more.");
+            case Agreement.Forgotten(long id) ->
+                Outcomes.unknown("The record of proposal " + id
+                        + " is no longer kept. Check the history to see whether the change took effect.");
         };
     }
 
@@ -209,12 +214,13 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
         Problem problem =
                 switch (ended.verdict()) {
                     case Verdict.Rejected rejected ->
-                        Problem.of(ProblemType.REJECTED, "Too many members voted against it.");
+                        Problem.of(ProblemType.REJECTED, "Too many members voted against the change.");
                     case Verdict.Aborted aborted ->
                         Problem.of(
                                 ProblemType.TOO_FEW_VOTES,
-                                ended.votes().size() + " of " + ended.voters().size() + " members voted in time, "
-                                        + ended.required() + " acks were needed.");
+                                ended.votes().size() + " of " + ended.voters().size() + " members voted in time, but "
+                                        + ended.required()
+                                        + " must accept the change. Check that the members are running.");
                     case Verdict.Refused(Outcome.Refused why) -> Outcomes.problem(why, ended.id(), asked);
                     case Verdict.Refused(Outcome why) -> throw new IllegalStateException("refused for " + why);
                     case Verdict.Committed committed -> throw new IllegalStateException("the change is in force");

@@ -57,11 +57,13 @@ public final class ConfigListResource implements Resource {
         known.addAll(List.of("prefix", "as", "relative", ReadableFilter.PARAMETER, ConfigClients.PARAMETER));
         Params params = request.params(known);
         ProgramForm form = ProgramForm.named(params.text("as").orElse("flat"))
-                .orElseThrow(() -> Problem.parameter("as", "as must be one of flat, tree, yaml, properties, env."));
+                .orElseThrow(() -> Problem.parameter(
+                        "as", "The parameter \"as\" must be one of flat, tree, yaml, properties, env."));
         if (params.flag(ReadableFilter.PARAMETER)
                 && ConfigClients.client(request, params).isPresent()) {
             // The client would count as a reader of roll-outs that it may not see, and its silence could stop them.
-            throw Problem.parameter(ReadableFilter.PARAMETER, "readable cannot be combined with a client's name.");
+            throw Problem.parameter(
+                    ReadableFilter.PARAMETER, "The parameter \"readable\" cannot be combined with a client name.");
         }
         boolean isRelative = params.flag("relative");
         Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
@@ -129,7 +131,8 @@ public final class ConfigListResource implements Resource {
         KeyRange range = prefix(params);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             long from = params.number("from", 0, Numbers.MAX)
-                    .orElseThrow(() -> Problem.parameter("from", "from is missing."));
+                    .orElseThrow(() -> Problem.parameter(
+                            "from", "The parameter \"from\" is required. Set it to the revision to compare against."));
             long to = params.number("to", 0, Numbers.MAX).orElse(read.revision());
             var redactor = new HistoryRedactor(request.caller());
             var filter = ReadableFilter.of(request.caller(), params, range);

@@ -49,7 +49,7 @@ public final class ConfigProposalResource implements Resource {
                             .may(Need.of(Verb.READ, AccessKind.CONFIG, change.path()))));
             if (proposal.isEmpty()) {
                 throw read.mark(Problem.of(
-                        ProblemType.NO_SUCH_PROPOSAL, "There is no such proposal, or it is not remembered any more."));
+                        ProblemType.NO_SUCH_PROPOSAL, "The proposal does not exist, or its record is no longer kept."));
             }
             JsonWriter json = new JsonWriter(512);
             write(json, proposal.get());

@@ -92,7 +92,7 @@ public final class ConfigProtectionResource implements Resource {
 
     private static ProtectedScope.Selection selection(Params params) {
         if (params.has("profiles") == params.has("prefix")) {
-            throw Problem.parameter("profiles", "Exactly one of profiles and prefix must be given.");
+            throw Problem.parameter("profiles", "Specify either profiles or prefix, but not both.");
         }
         return new ProtectedScope.Selection(
                 params.has("prefix")
@@ -103,11 +103,15 @@ public final class ConfigProtectionResource implements Resource {
     private static ProtectedScope prefix(String prefix) {
         if (prefix.contains("*")) {
             throw Problem.parameter(
-                    "prefix", "prefix is matched literally and must not contain *. A profile covers all applications.");
+                    "prefix",
+                    "prefix is matched literally and must not contain *. To cover a profile of every"
+                            + " application, use profiles instead.");
         }
         if (prefix.indexOf('\0') >= 0 || Bytes.utf8(prefix).size() > ProtectedScope.NAME_BYTES_MAX) {
             throw Problem.parameter(
-                    "prefix", "prefix must have at most " + ProtectedScope.NAME_BYTES_MAX + " bytes and no U+0000.");
+                    "prefix",
+                    "prefix must be at most " + ProtectedScope.NAME_BYTES_MAX
+                            + " bytes long, and must not contain a NUL character.");
         }
         return ProtectedScope.prefix(prefix);
     }
@@ -117,7 +121,7 @@ public final class ConfigProtectionResource implements Resource {
         if (names.size() > ProtectedScope.Selection.SIZE_MAX || !names.stream().allMatch(ProfilePaths::isProfile)) {
             throw Problem.parameter(
                     "profiles",
-                    "profiles must list up to " + ProtectedScope.Selection.SIZE_MAX + " names, each of "
+                    "profiles must list at most " + ProtectedScope.Selection.SIZE_MAX + " names. Each name must be "
                             + LayerNames.RULE + ".");
         }
         return names.stream().map(ProtectedScope::profile).toList();
@@ -131,10 +135,12 @@ public final class ConfigProtectionResource implements Resource {
         List<String> users = names(body, "except", UserName::isValid, UserName.RULE);
         boolean staged = body.flag("staged");
         if (approvals == 0 && !(staged && roles.isEmpty() && users.isEmpty())) {
-            throw Problem.field("/approvals", "approvals can be 0 only with staged, and without approvers and except.");
+            throw Problem.field(
+                    "/approvals",
+                    "approvals can be 0 only if \"staged\" is true and neither \"approvers\" nor \"except\" is set.");
         }
         if (!staged && body.has("min_duration")) {
-            throw Problem.field("/min_duration", "min_duration needs staged.");
+            throw Problem.field("/min_duration", "min_duration can be set only if \"staged\" is true.");
         }
         Duration firstStageMin = body.duration("min_duration", Limits.STAGE_MIN, Limits.STAGE_MAX)
                 .orElse(staged ? FIRST_STAGE_MIN_DEFAULT : Duration.ZERO);

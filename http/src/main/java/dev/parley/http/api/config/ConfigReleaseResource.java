@@ -118,7 +118,7 @@ public final class ConfigReleaseResource implements Resource {
         static Rollback of(JsonObject body) {
             body.only(List.of("path", "prefix", "revision", "comment"));
             if (body.has("path") == body.has("prefix")) {
-                throw Problem.field(body.pointer("path"), "Exactly one of path and prefix must be given.");
+                throw Problem.field(body.pointer("path"), "Specify either path or prefix, but not both.");
             }
             KeyRange range = body.has("path")
                     ? KeyRange.single(PathKeys.ofField(body.pointer("path"), body.requiredText("path")))

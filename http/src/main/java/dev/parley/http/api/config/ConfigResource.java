@@ -100,7 +100,7 @@ public final class ConfigResource implements Resource {
         long modRevision = found.map(Version.Live::modRevision).orElse(0L);
         read.require(conditions, modRevision);
         if (found.isEmpty()) {
-            throw read.mark(Problem.of(ProblemType.NO_SUCH_PATH, "There is no entry " + path + "."));
+            throw read.mark(Problem.of(ProblemType.NO_SUCH_PATH, "There is no configuration entry " + path + "."));
         }
         Version.Live live = found.get();
         Answer answer = Answer.of(conditions.isKnown(modRevision) ? 304 : 200)
@@ -163,7 +163,7 @@ public final class ConfigResource implements Resource {
     static String comment(Params params) {
         String comment = params.text("comment").orElse("");
         if (comment.length() > COMMENT_CHARS_MAX) {
-            throw Problem.parameter("comment", "comment must have at most " + COMMENT_CHARS_MAX + " characters.");
+            throw Problem.parameter("comment", "comment must be at most " + COMMENT_CHARS_MAX + " characters long.");
         }
         return comment;
     }

@@ -88,7 +88,7 @@ public final class ConfigReviewResource implements Resource {
     private static ConfigProposer.Request readChange(ApiRequest request, Params params, JsonObject body) {
         body.only(List.of("changes", "rollback", "stages", "stop_when", "healthy", "comment", "unchanged"));
         if (body.has("changes") == body.has("rollback")) {
-            throw Problem.field("/changes", "Exactly one of changes and rollback must be given.");
+            throw Problem.field("/changes", "Specify either changes or rollback, but not both.");
         }
         boolean isStaged = body.has("stages") || body.has("stop_when") || body.has("healthy");
         Optional<RolloutPlan> plan = isStaged ? Optional.of(RolloutBody.plan(body)) : Optional.empty();
@@ -98,7 +98,8 @@ public final class ConfigReviewResource implements Resource {
         List<ConfigChange> reverted =
                 ConfigReleaseResource.rollbackChanges(request, body.object("rollback"), params.timeout());
         if (reverted.isEmpty()) {
-            throw Problem.field("/rollback", "Nothing differs from that revision, so there is nothing to review.");
+            throw Problem.field(
+                    "/rollback", "The configuration already matches that revision, so there is nothing to review.");
         }
         return ReleaseBody.read(request, body, reverted).proposal(request, params, plan);
     }
@@ -226,7 +227,7 @@ public final class ConfigReviewResource implements Resource {
 
     private static long idOf(Context ctx) {
         return Numbers.parse(ctx.pathParam("id"))
-                .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_REVIEW, "The id of a review is a number."));
+                .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_REVIEW, "A review id must be a number."));
     }
 
     private static OpenRead readNewest(ApiRequest request, Duration timeout) {

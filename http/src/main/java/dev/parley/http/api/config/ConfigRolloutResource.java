@@ -91,8 +91,13 @@ public final class ConfigRolloutResource implements Resource {
 
     private Answer begin(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(
-                List.of("quorum", "timeout", ConfigChanges.DRY_RUN, ConfigChanges.EFFECT, UnsealGuard.PARAMETER, EmergencyParameter.NAME));
+        Params params = request.params(List.of(
+                "quorum",
+                "timeout",
+                ConfigChanges.DRY_RUN,
+                ConfigChanges.EFFECT,
+                UnsealGuard.PARAMETER,
+                EmergencyParameter.NAME));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
@@ -138,7 +143,7 @@ public final class ConfigRolloutResource implements Resource {
             throw Problem.of(
                     ProblemType.HEALTH_QUERY_FAILED,
                     "/healthy",
-                    "The node tried the query, but " + result.detail()
+                    "The node tested the health query, but " + result.detail()
                             + (mayLackBool ? "; a comparison needs bool, as in errors < bool 0.01." : "."));
         }
     }
@@ -159,8 +164,7 @@ public final class ConfigRolloutResource implements Resource {
         boolean advances = wish == Wish.CONTINUE || wish == Wish.FINISH;
         Params params = request.params(
                 advances ? List.of("comment", "timeout", EmergencyParameter.NAME) : List.of("comment", "timeout"));
-        SteerRollout steer =
-                new SteerRollout(parseId(id), wish, ConfigResource.comment(params));
+        SteerRollout steer = new SteerRollout(parseId(id), wish, ConfigResource.comment(params));
         WriteHeaders companions = WriteHeaders.of(request);
         Result result = request.replica()
                 .submit(
@@ -220,7 +224,8 @@ public final class ConfigRolloutResource implements Resource {
     }
 
     private static long parseId(String id) {
-        return Numbers.parse(id).orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROLLOUT, "The id of a roll-out must be a number."));
+        return Numbers.parse(id)
+                .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROLLOUT, "The id of a roll-out must be a number."));
     }
 
     private Answer get(Context ctx) {

@@ -134,7 +134,7 @@ public final class ConfigSchemaResource implements Resource {
         Bytes content = request.body(Limits.VALUE_BYTES_MAX);
         Bytes schema = JsonReader.written(request, content, Limits.VALUE_BYTES_MAX);
         judge.malformation(schema).ifPresent(why -> {
-            throw Problem.of(ProblemType.REJECTED, "This is no JSON Schema: " + why + ".")
+            throw Problem.of(ProblemType.REJECTED, "The schema is not a valid JSON Schema: " + why + ".")
                     .with(json -> {
                         json.name("errors").array().object();
                         json.name("field").text("").name("rule").text(why).end().endArray();
@@ -198,7 +198,7 @@ public final class ConfigSchemaResource implements Resource {
                 .map(rule -> rule.getKey() + ": " + Texts.shortened(rule.getValue(), RULE_CHARS_MAX) + "; ")
                 .collect(Collectors.joining());
         return named + (rules.size() > PATHS_IN_DETAIL_MAX ? "and others; " : "")
-                + "force=true attaches the schema despite the existing values.";
+                + "use force=true to attach the schema despite the existing values.";
     }
 
     private Answer delete(Context ctx) {

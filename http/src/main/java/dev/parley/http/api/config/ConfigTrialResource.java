@@ -135,14 +135,17 @@ public final class ConfigTrialResource implements Resource {
 
     private static ReportTrial command(OpenRead read, Rollout rollout, Report report) {
         if (!SessionRead.isSupported(read)) {
-            throw read.mark(Problem.of(ProblemType.NOT_IN_TRIAL, "Trials begin when all nodes have been upgraded."));
+            throw read.mark(Problem.of(
+                    ProblemType.NOT_IN_TRIAL,
+                    "Instances cannot report on a roll-out until all nodes have been upgraded."));
         }
         String name = report.client().name();
         long since = rollout.passage()
                 .since(report.client())
                 .orElseThrow(() -> read.mark(Problem.of(
                         ProblemType.NOT_IN_TRIAL,
-                        "No stage has given " + name + " the new value. Send the same labels as in the read.")));
+                        "No stage of the roll-out has reached the instance " + name
+                                + ". Send the same labels as when reading the configuration.")));
         return new ReportTrial(
                 rollout.id(),
                 since,

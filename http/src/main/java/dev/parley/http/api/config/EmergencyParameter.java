@@ -24,7 +24,7 @@ final class EmergencyParameter {
         String text = reason.get();
         if (text.isBlank() || text.matches("(?i)true|false") || text.length() > Limits.EMERGENCY_CHARS_MAX) {
             throw Problem.parameter(
-                    NAME, "emergency must state the reason, in 1 to " + Limits.EMERGENCY_CHARS_MAX + " characters.");
+                    NAME, "An emergency needs a reason of 1 to " + Limits.EMERGENCY_CHARS_MAX + " characters.");
         }
         return new EmergencyOverride(text, (Command.ClientCommand) command);
     }

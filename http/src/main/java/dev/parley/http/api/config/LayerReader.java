@@ -114,7 +114,8 @@ final class LayerReader {
             throw read.mark(Problem.of(
                     ProblemType.ANSWER_TOO_LARGE,
                     "prefix",
-                    "These entries have more than " + BYTES_MAX + " bytes; ask for a longer prefix."));
+                    "The selected entries exceed " + BYTES_MAX
+                            + " bytes. Use a longer prefix to select fewer entries."));
         }
         return entries;
     }

@@ -195,7 +195,7 @@ final class ProposedLayers {
 
     private static void requireReadable(long bytes) {
         if (bytes > LayerReader.BYTES_MAX) {
-            throw new UnrepresentableConfig("The layers have more than " + LayerReader.BYTES_MAX + " bytes.", true);
+            throw new UnrepresentableConfig("The layers exceed " + LayerReader.BYTES_MAX + " bytes in total.", true);
         }
     }
 

@@ -51,7 +51,8 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
         object.only(List.of("path", "value", "delete"));
         Key path = PathKeys.ofField(object.pointer("path"), object.requiredText("path"));
         if (object.flag("delete") == object.has("value")) {
-            throw Problem.field(object.pointer(), "Exactly one of value and delete must be given.");
+            throw Problem.field(
+                    object.pointer(), "Each change must have either \"value\" or \"delete\", but not both.");
         }
         Optional<Bytes> value = object.json("value");
         if (value.isPresent() && value.get().size() > Limits.VALUE_BYTES_MAX) {
@@ -79,14 +80,14 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
         String comment = body.text("comment").orElse("");
         if (comment.length() > ConfigResource.COMMENT_CHARS_MAX) {
             throw Problem.field(
-                    "/comment", "comment must have at most " + ConfigResource.COMMENT_CHARS_MAX + " characters.");
+                    "/comment", "comment must be at most " + ConfigResource.COMMENT_CHARS_MAX + " characters long.");
         }
         return comment;
     }
 
     private static void check(Request request, List<ConfigChange> changes) {
         if (changes.isEmpty()) {
-            throw Problem.field("/changes", "There must be a change.");
+            throw Problem.field("/changes", "A release must contain at least one change.");
         }
         if (changes.stream().map(ConfigChange::path).distinct().count() < changes.size()) {
             throw Problem.field("/changes", "A release may change a path only once.");
@@ -104,7 +105,7 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
             throw Problem.of(
                     ProblemType.BODY_TOO_LARGE,
                     "/changes",
-                    "The paths of a release have at most " + Limits.PROPOSAL_PATH_BYTES_MAX + " bytes together.");
+                    "The paths in a release must not exceed " + Limits.PROPOSAL_PATH_BYTES_MAX + " bytes in total.");
         }
     }
 
@@ -112,8 +113,8 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
         return Problem.of(
                 ProblemType.BODY_TOO_LARGE,
                 "/changes",
-                "A release has at most " + Limits.CHANGES_PER_PROPOSAL_MAX + " changes and " + Limits.VALUE_BYTES_MAX
-                        + " bytes of values.");
+                "A release can contain at most " + Limits.CHANGES_PER_PROPOSAL_MAX + " changes and "
+                        + Limits.VALUE_BYTES_MAX + " bytes of values.");
     }
 
     /** @param plan of a roll-out; empty for a release */
@@ -126,8 +127,8 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
             throw Problem.of(
                     ProblemType.BODY_TOO_LARGE,
                     "/changes",
-                    "The comment and the stages are stored with every path. With " + changes.size()
-                            + " changes they may have " + bytesMax + " bytes together.");
+                    "In a release of " + changes.size() + " changes, the comment and the stages must not exceed "
+                            + bytesMax + " bytes in total, because they are stored with every path.");
         }
         ConfigProposer.Request release = ConfigResource.change(params, changes, Conditions.of(request), comment)
                 .onlyIf(unchanged);

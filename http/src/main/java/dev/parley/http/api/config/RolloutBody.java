@@ -25,7 +25,8 @@ final class RolloutBody {
     static RolloutPlan plan(JsonObject body) {
         List<JsonObject> stages = body.objects("stages", Limits.STAGES_MAX);
         if (stages.isEmpty()) {
-            throw Problem.field("/stages", "There must be a stage, such as {\"percent\": 5, \"for\": \"10m\"}.");
+            throw Problem.field(
+                    "/stages", "A roll-out needs at least one stage, such as {\"percent\": 5, \"for\": \"10m\"}.");
         }
         boolean stops = body.has("stop_when");
         Optional<JsonObject> stop = stops ? Optional.of(body.object("stop_when")) : Optional.empty();
@@ -40,7 +41,8 @@ final class RolloutBody {
     private static String healthQuery(String query) {
         if (query.isBlank() || query.length() > QUERY_CHARS_MAX) {
             throw Problem.field(
-                    "/healthy", "healthy must be a Prometheus query of 1 to " + QUERY_CHARS_MAX + " characters.");
+                    "/healthy",
+                    "The field \"healthy\" must be a Prometheus query of 1 to " + QUERY_CHARS_MAX + " characters.");
         }
         return query;
     }

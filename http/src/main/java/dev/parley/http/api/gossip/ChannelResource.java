@@ -56,8 +56,9 @@ public final class ChannelResource implements Resource {
         request.params(List.of());
         Bytes data = JsonObject.data(request, Channels.DATA_BYTES_MAX);
         ChannelMessage message = channels.publish(topic, data)
-                .orElseThrow(() ->
-                        Problem.of(ProblemType.LIMIT_REACHED, "There are " + Channels.TOPICS_MAX + " topics already."));
+                .orElseThrow(() -> Problem.of(
+                        ProblemType.LIMIT_REACHED,
+                        "The limit of " + Channels.TOPICS_MAX + " topics has been reached."));
         JsonWriter json = new JsonWriter(96);
         return Answer.json(202, json.object().name("id").text(message.id()).end());
     }
@@ -73,7 +74,8 @@ public final class ChannelResource implements Resource {
             return page(request.caller(), topic, channels.read(topic, after.orElse(Position.START), limit));
         }
         if (params.has("limit")) {
-            throw Problem.parameter("limit", "limit is for a list, not for a stream.");
+            throw Problem.parameter(
+                    "limit", "limit applies only when listing messages, and cannot be used with a stream.");
         }
         Position from = after.orElseGet(() -> channels.newest(topic));
         return EventWriter.answer(new Stream(request.caller(), topic, from));
@@ -86,7 +88,8 @@ public final class ChannelResource implements Resource {
                     .orElseThrow(() -> Problem.header("Last-Event-ID", "Last-Event-ID must be the id of a message.")));
         }
         return params.text("after").map(text -> Position.parse(text)
-                .orElseThrow(() -> Problem.parameter("after", "after must be the id of a message, or a next.")));
+                .orElseThrow(() -> Problem.parameter(
+                        "after", "after must be a message id, or the value of \"next\" from the previous response.")));
     }
 
     /** Whether the client prefers a stream; without a word from it the answer is JSON. */

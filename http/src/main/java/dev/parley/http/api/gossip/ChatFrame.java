@@ -19,12 +19,12 @@ record ChatFrame(String text, Optional<String> clientId) {
         }
         JsonObject body = object.get();
         if (!body.requiredText("type").equals("message")) {
-            throw Problem.field("/type", "type must be message.");
+            throw Problem.field("/type", "The type of a chat frame must be \"message\".");
         }
         body.only(List.of("type", "text", "client_id"));
         Optional<String> clientId = body.text("client_id");
         if (clientId.filter(id -> id.length() > CLIENT_ID_CHARS_MAX).isPresent()) {
-            throw Problem.field("/client_id", "client_id must have at most " + CLIENT_ID_CHARS_MAX + " characters.");
+            throw Problem.field("/client_id", "client_id must be at most " + CLIENT_ID_CHARS_MAX + " characters long.");
         }
         return new ChatFrame(body.requiredText("text"), clientId);
     }

@@ -50,7 +50,7 @@ final class ChatJson {
     }
 
     static Problem tooManyRooms(int max) {
-        return Problem.of(ProblemType.LIMIT_REACHED, "There are " + max + " rooms already.")
+        return Problem.of(ProblemType.LIMIT_REACHED, "The limit of " + max + " chat rooms has been reached.")
                 .with(json -> json.name("limit").text("rooms"));
     }
 }

@@ -36,7 +36,7 @@ public final class ChatPage implements Resource {
     private static byte[] load() {
         try (InputStream in = ChatPage.class.getResourceAsStream("/chat.html")) {
             if (in == null) {
-                throw new IllegalStateException("chat.html is missing in the jar");
+                throw new IllegalStateException("chat.html is missing from the jar");
             }
             return in.readAllBytes();
         } catch (IOException failure) {

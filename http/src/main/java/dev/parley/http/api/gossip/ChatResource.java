@@ -85,7 +85,7 @@ public final class ChatResource implements Resource {
                 .orElse((long) LIMIT_DEFAULT)
                 .intValue();
         if (params.has("before") && params.has("after")) {
-            throw Problem.parameter("before", "Give either before or after.");
+            throw Problem.parameter("before", "The parameters \"before\" and \"after\" cannot be combined.");
         }
         Optional<Reading> before = params.text("before").map(text -> ChatPosition.before(text)
                 .orElseThrow(() -> Problem.parameter("before", "before must be the id of a message.")));
@@ -100,7 +100,8 @@ public final class ChatResource implements Resource {
 
     private static Optional<ChatPosition> after(Params params) {
         return params.text("after").map(text -> ChatPosition.parse(text)
-                .orElseThrow(() -> Problem.parameter("after", "after must be a position, or the id of a message.")));
+                .orElseThrow(() -> Problem.parameter(
+                        "after", "after must be a message id, or a position from an earlier response.")));
     }
 
     private record Said(String user, String text) {
@@ -138,7 +139,9 @@ public final class ChatResource implements Resource {
             case Chat.Result.Refused(String why) -> throw Problem.of(ProblemType.QUEUE_FULL, why + ".");
             case Chat.Result.Unknown unknown ->
                 throw Problem.of(
-                        ProblemType.UNKNOWN_OUTCOME, "Not enough nodes said in time that they keep the message.");
+                        ProblemType.UNKNOWN_OUTCOME,
+                        "Too few nodes confirmed in time that they stored the message. The message may"
+                                + " still be delivered.");
         };
     }
 
@@ -183,7 +186,10 @@ public final class ChatResource implements Resource {
         Params params = request.params(List.of("after"));
         Optional<ChatPosition> after = request.header("Last-Event-ID")
                 .map(last -> ChatPosition.parse(last)
-                        .orElseThrow(() -> Problem.header("Last-Event-ID", "Last-Event-ID must be a position.")))
+                        .orElseThrow(() -> Problem.header(
+                                "Last-Event-ID",
+                                "Last-Event-ID must be a position in the chat room, as sent in the id of an"
+                                        + " earlier event.")))
                 .or(() -> after(params));
         return EventWriter.answer(new Events(chat.follow(room, after, 0, MISSED_MAX, request)));
     }

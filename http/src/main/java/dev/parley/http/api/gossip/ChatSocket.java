@@ -168,7 +168,7 @@ final class ChatSocket implements WebSocketHandler {
 
     private void lagged(String position) {
         send(ChatJson.frame("lagged", json -> json.name("after").text(position)));
-        session.close(TOO_SLOW, "come again from the position");
+        session.close(TOO_SLOW, "the client fell behind; reconnect from the last position");
     }
 
     private boolean send(String frame) {
@@ -193,7 +193,7 @@ final class ChatSocket implements WebSocketHandler {
     public void text(String frame) {
         heardNanos = desk.nanos().getAsLong();
         if (!rate.admits(heardNanos)) {
-            throw new WebSocketClosing(TOO_FAST, "at most 20 messages a second");
+            throw new WebSocketClosing(TOO_FAST, "the limit of 20 messages per second was exceeded");
         }
         ChatFrame read;
         try {
@@ -226,7 +226,9 @@ final class ChatSocket implements WebSocketHandler {
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
             case Chat.Result.Unknown unknown ->
                 error(
-                        Problem.of(ProblemType.UNKNOWN_OUTCOME, "Nobody said in time that the message is kept."),
+                        Problem.of(
+                                ProblemType.UNKNOWN_OUTCOME,
+                                "Storing the message was not confirmed in time. The message may still be delivered."),
                         frame.clientId());
         }
         posting = false;
@@ -241,7 +243,7 @@ final class ChatSocket implements WebSocketHandler {
 
     @Override
     public void binary(byte[] message) {
-        throw new WebSocketClosing(WebSocketClosing.POLICY, "messages are text");
+        throw new WebSocketClosing(WebSocketClosing.POLICY, "only text messages are supported");
     }
 
     @Override

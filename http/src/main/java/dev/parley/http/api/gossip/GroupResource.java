@@ -94,8 +94,8 @@ public final class GroupResource implements Resource {
             case REFUSED ->
                 throw Problem.of(
                         ProblemType.LIMIT_REACHED,
-                        "Through one node " + Groups.OWN_MAX + " members may join, with " + Groups.OWN_BYTES_MAX
-                                + " bytes of names and data.");
+                        "This node has reached its limit of " + Groups.OWN_MAX + " group members or "
+                                + Groups.OWN_BYTES_MAX + " bytes of member names and data. Join through another node.");
         };
     }
 

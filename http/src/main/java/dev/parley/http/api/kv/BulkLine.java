@@ -43,7 +43,7 @@ public final class BulkLine {
         if (TextEncoding.ofJson(bytes, start, length) != TextEncoding.UTF_8) {
             throw Problem.of(
                     ProblemType.MALFORMED_JSON,
-                    "This looks like UTF-16 or UTF-32; the lines of a bulk load must be UTF-8.");
+                    "The input looks like UTF-16 or UTF-32; the lines of a bulk load must be UTF-8.");
         }
         return PlainLine.read(bytes, start, length)
                 .or(() -> withEscapes(bytes, start, length))

@@ -1,6 +1,7 @@
 package dev.parley.http.api.kv;
 
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.answer.PermissionProblems;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -91,7 +92,13 @@ public final class BulkResource implements Resource {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            BulkWriter writer = new BulkWriter(answers, out, request.id(), node, explained);
+            BulkWriter writer = new BulkWriter(
+                    answers,
+                    out,
+                    request.id(),
+                    node,
+                    problem -> PermissionProblems.withUser(
+                            explained.apply(problem), request.caller().user()));
             CompletableFuture<Void> written = new CompletableFuture<>();
             Thread.ofVirtual().name("parley-bulk-writer").start(() -> write(writer, written));
             try {
@@ -99,7 +106,7 @@ public final class BulkResource implements Resource {
                 answers.complete();
                 written.get();
             } catch (ExecutionException failure) {
-                throw new IOException("the answers could not be written", failure.getCause());
+                throw new IOException("the results could not be sent", failure.getCause());
             } catch (InterruptedException interrupted) {
                 throw new IOException("the node is stopping", interrupted);
             } finally {
@@ -132,7 +139,7 @@ public final class BulkResource implements Resource {
                     int bytesMax = request.limits().requestBytes();
                     throw Problem.of(
                             ProblemType.BODY_TOO_LARGE,
-                            "A line must have at most " + bytesMax + " bytes"
+                            "A line must be at most " + bytesMax + " bytes"
                                     + request.limits().endOfSizeRefusal(bytesMax));
                 }
                 if (BulkLine.isBlank(lines.bytes(), lines.start(), lines.length())) {

@@ -18,7 +18,7 @@ record KeyFolders(Bytes prefix, Bytes delimiter) {
     static Optional<KeyFolders> of(Params params) {
         return params.text("delimiter").map(Bytes::utf8).map(delimiter -> {
             if (delimiter.size() == 0 || delimiter.size() > DELIMITER_BYTES_MAX) {
-                throw Problem.parameter("delimiter", "delimiter must have 1 to " + DELIMITER_BYTES_MAX + " bytes.");
+                throw Problem.parameter("delimiter", "delimiter must be 1 to " + DELIMITER_BYTES_MAX + " bytes.");
             }
             return new KeyFolders(params.bound("prefix").orElse(Bytes.EMPTY), delimiter);
         });

@@ -74,7 +74,9 @@ public final class KeyListResource implements Resource {
         static Page of(Params params) {
             if (params.has("contains") && params.has("delimiter")) {
                 throw Problem.parameter(
-                        "delimiter", "A search lists keys, not folders; give either contains or delimiter.");
+                        "delimiter",
+                        "The parameters \"contains\" and \"delimiter\" cannot be combined, because a"
+                                + " search lists keys, not directories.");
             }
             return new Page(
                     KeyRanges.of(params),
@@ -103,13 +105,15 @@ public final class KeyListResource implements Resource {
         ReadLevel level = ReadLevel.of(params);
         Optional<Cursor> after = params.text("after").map(text -> cursor(text, page, level));
         if (countOnly && after.isPresent()) {
-            throw Problem.parameter("after", "count_only counts the whole range; it takes no after.");
+            throw Problem.parameter(
+                    "after", "count_only counts the whole range, and cannot be combined with \"after\".");
         }
         params.firstOf(List.of("contains", "delimiter"))
                 .filter(name -> countOnly)
                 .ifPresent(name -> {
                     throw Problem.parameter(
-                            name, "count_only counts every key of the range; it takes no " + name + ".");
+                            name,
+                            "count_only counts every key in the range, and cannot be combined with \"" + name + "\".");
                 });
         ReadLevel at = after.map(cursor -> level.at(cursor.revision())).orElse(level);
         try (OpenRead read = at.open(request.replica())) {
@@ -127,9 +131,14 @@ public final class KeyListResource implements Resource {
     private static Cursor cursor(String text, Page page, ReadLevel level) {
         Cursor cursor = Cursor.decode(text, page.range(), page.reverse())
                 .orElseThrow(() -> Problem.parameter(
-                        "after", "after must be the next of a page of the same range and direction, unchanged."));
+                        "after",
+                        "after must be the unchanged value of \"next\" from a previous page with the"
+                                + " same range and direction."));
         if (level.revision().map(revision -> revision != cursor.revision()).orElse(false)) {
-            throw Problem.parameter("revision", "The pages of this list show revision " + cursor.revision() + ".");
+            throw Problem.parameter(
+                    "revision",
+                    "All pages of this list are read at revision " + cursor.revision()
+                            + ". Use that revision, or omit the parameter.");
         }
         return cursor;
     }

@@ -116,7 +116,7 @@ public final class KeyResource implements Resource {
         Optional<Duration> ttl = params.duration("ttl", Limits.LEASE_TTL_MIN, Limits.LEASE_TTL_MAX);
         Optional<String> lease = params.text("lease");
         if (ttl.isPresent() && lease.isPresent()) {
-            throw Problem.parameter("ttl", "Give either lease or ttl.");
+            throw Problem.parameter("ttl", "The parameters \"lease\" and \"ttl\" cannot be combined.");
         }
         if (lease.isPresent()) {
             return new LeaseChoice.Existing(LeaseIds.idOf("lease", lease.get()));

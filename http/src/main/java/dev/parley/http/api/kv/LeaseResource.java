@@ -99,7 +99,8 @@ public final class LeaseResource implements Resource {
         return Percent.ofPath(raw)
                 .map(bytes -> Bytes.wrap(bytes).utf8())
                 .orElseThrow(() -> Problem.of(
-                        ProblemType.MALFORMED_PATH, "A percent sign must be followed by two hexadecimal digits."));
+                        ProblemType.MALFORMED_PATH,
+                        "A percent sign in a URL must be followed by two hexadecimal digits."));
     }
 
     private Answer get(Context ctx) {

@@ -57,8 +57,8 @@ public final class RangeDelete {
         if (progress.parts() == 0) {
             return problem;
         }
-        return Outcomes.unknown(
-                        "The delete was split and stopped after " + progress.deleted() + " keys: " + problem.detail())
+        return Outcomes.unknown("The range was being deleted in batches, and the deletion stopped after "
+                        + progress.deleted() + " keys: " + problem.detail())
                 .with("deleted", progress.deleted())
                 .with("split", progress.parts());
     }

@@ -26,7 +26,7 @@ final class TextSearch {
     static Optional<TextSearch> of(Params params) {
         return params.text("contains").map(Bytes::utf8).map(text -> {
             if (text.size() == 0 || text.size() > WANTED_BYTES_MAX) {
-                throw Problem.parameter("contains", "contains must have 1 to " + WANTED_BYTES_MAX + " bytes.");
+                throw Problem.parameter("contains", "contains must be 1 to " + WANTED_BYTES_MAX + " bytes.");
             }
             byte[] folded = text.toArray();
             for (int i = 0; i < folded.length; i++) {

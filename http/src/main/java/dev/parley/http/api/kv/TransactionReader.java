@@ -123,7 +123,7 @@ final class TransactionReader {
             return KeyRanges.toDelete(body);
         }
         if (body.has("prefix") || body.has("start") || body.has("end")) {
-            throw Problem.field(body.pointer(), "Give either key, or prefix, or start and/or end.");
+            throw Problem.field(body.pointer(), "Specify only one of: key, prefix, or a range with start and/or end.");
         }
         return KeyRange.single(key(body));
     }
@@ -169,7 +169,7 @@ final class TransactionReader {
         return object.text("lease")
                 .<LeaseChoice>map(id -> {
                     if (id.isEmpty()) {
-                        throw Problem.field(object.pointer("lease"), "A lease's id must not be empty.");
+                        throw Problem.field(object.pointer("lease"), "The lease id must not be empty.");
                     }
                     return new LeaseChoice.Existing(LeaseIds.idOf(id));
                 })

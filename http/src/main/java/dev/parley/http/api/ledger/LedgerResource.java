@@ -119,7 +119,7 @@ public final class LedgerResource implements Resource {
     private static String metadata(JsonObject body) {
         String metadata = body.objectText("metadata").orElse("");
         if (metadata.getBytes(StandardCharsets.UTF_8).length > Limits.TEXT_BYTES_MAX) {
-            throw Problem.field("/metadata", "metadata must have at most " + Limits.TEXT_BYTES_MAX + " bytes as JSON.");
+            throw Problem.field("/metadata", "metadata must be at most " + Limits.TEXT_BYTES_MAX + " bytes as JSON.");
         }
         return metadata;
     }
@@ -250,7 +250,7 @@ public final class LedgerResource implements Resource {
         long sequence = Numbers.parse(rawSequence).orElse(0L);
         return Ledgers.entry(read.view(), ledger, sequence, read.revision())
                 .orElseThrow(() -> read.mark(Problem.of(
-                        ProblemType.NO_SUCH_ENTRY, "There is no entry " + rawSequence + " in " + ledger + ".")));
+                        ProblemType.NO_SUCH_ENTRY, "The ledger " + ledger + " has no entry " + rawSequence + ".")));
     }
 
     private Answer root(Context ctx) {

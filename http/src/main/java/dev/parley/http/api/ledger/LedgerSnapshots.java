@@ -114,7 +114,8 @@ final class LedgerSnapshots {
         } catch (IOException disk) {
             throw Problem.of(
                     ProblemType.UNKNOWN_OUTCOME,
-                    "The node could not keep the snapshot on its disk (" + disk.getMessage() + "); send it again.");
+                    "The node could not write the snapshot to its disk (" + disk.getMessage()
+                            + "). Send the snapshot again.");
         }
     }
 
@@ -176,7 +177,7 @@ final class LedgerSnapshots {
                 JsonObject.parse(Bytes.utf8(entry.metadata()));
             }
         } catch (Problem noJson) {
-            throw new Malformed("the metadata of entry " + entry.sequence() + " is no JSON object");
+            throw new Malformed("the metadata of entry " + entry.sequence() + " is not a JSON object");
         }
     }
 
@@ -202,7 +203,10 @@ final class LedgerSnapshots {
 
     private static Problem taken(String ledger) {
         return Problem.of(
-                ProblemType.NAME_TAKEN, "There is a ledger " + ledger + " with other entries, or any at all.");
+                ProblemType.NAME_TAKEN,
+                "The ledger " + ledger
+                        + " already exists. Either its entries differ from the snapshot, or the request does not"
+                        + " allow an existing ledger.");
     }
 
     /** The root of the first entries. */
@@ -264,8 +268,8 @@ final class LedgerSnapshots {
                     ? problem
                     : Problem.of(
                                     ProblemType.UNKNOWN_OUTCOME,
-                                    "The load stopped after " + before + " entries; send it again, and it goes on: "
-                                            + problem.detail())
+                                    "Loading stopped after " + before
+                                            + " entries. Send the snapshot again to resume. Cause: " + problem.detail())
                             .with("restored", before);
         }
     }

@@ -42,7 +42,9 @@ record LedgerWatch(WatchService desk) {
         return last.isEmpty()
                 ? from
                 : Optional.of(Numbers.parse(last.get())
-                                .orElseThrow(() -> Problem.header("Last-Event-ID", "Last-Event-ID must be a sequence."))
+                                .orElseThrow(() -> Problem.header(
+                                        "Last-Event-ID",
+                                        "Last-Event-ID must be the sequence number of a ledger entry."))
                         + 1);
     }
 }

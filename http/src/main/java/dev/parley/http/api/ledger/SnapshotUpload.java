@@ -68,7 +68,8 @@ record SnapshotUpload(LedgerSnapshot.Source source, Bytes fingerprint, Closeable
             if (disk.getUsableSpace() < DISK_RESERVE_BYTES + file.size()) {
                 throw Problem.of(
                         ProblemType.BODY_TOO_LARGE,
-                        "The node needs twice the size of the snapshot and 256 MiB of free disk space; nothing was loaded.");
+                        "The node needs free disk space of twice the snapshot's size plus 256 MiB;"
+                                + " nothing was loaded.");
             }
             digest.update(buffer, 0, count);
             out.write(buffer, 0, count);
@@ -87,7 +88,9 @@ record SnapshotUpload(LedgerSnapshot.Source source, Bytes fingerprint, Closeable
                 }
                 count += read;
                 if (nanos.getAsLong() - began > NANOS_PER_BUFFER_MAX) {
-                    throw Problem.of(ProblemType.REQUEST_TIMEOUT, "Less than 256 KiB of the body arrived in 60s.");
+                    throw Problem.of(
+                            ProblemType.REQUEST_TIMEOUT,
+                            "The upload is too slow: less than 256 KiB of the body arrived in 60s.");
                 }
             }
             return count;

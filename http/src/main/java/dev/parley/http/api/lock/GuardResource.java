@@ -68,7 +68,7 @@ public final class GuardResource implements Resource {
     private static Bytes prefix(JsonObject body) {
         Bytes prefix = Bytes.utf8(body.only(List.of("prefix")).requiredText("prefix"));
         if (prefix.size() == 0 || prefix.size() > Key.SIZE_BYTES_MAX) {
-            throw Problem.field("/prefix", "prefix must have 1 to " + Key.SIZE_BYTES_MAX + " bytes.");
+            throw Problem.field("/prefix", "prefix must be 1 to " + Key.SIZE_BYTES_MAX + " bytes.");
         }
         return prefix;
     }

@@ -57,19 +57,20 @@ record LockBody(LockCommand.Acquire command, Duration patience) {
         if (owner.isEmpty() || owner.length() > Limits.OWNER_CHARS_MAX || owner.indexOf('\0') >= 0) {
             throw Problem.field(
                     body.pointer(field),
-                    field + " must have 1 to " + Limits.OWNER_CHARS_MAX + " characters and no U+0000.");
+                    field + " must be 1 to " + Limits.OWNER_CHARS_MAX
+                            + " characters long, and must not contain a NUL character.");
         }
         return owner;
     }
 
     private static LeaseChoice lease(JsonObject body) {
         if (body.has("lease") == body.has("ttl")) {
-            throw Problem.field(body.pointer("lease"), "Exactly one of lease and ttl must be given.");
+            throw Problem.field(body.pointer("lease"), "Specify either lease or ttl, but not both.");
         }
         if (body.has("lease")) {
             String id = body.requiredText("lease");
             if (id.isEmpty()) {
-                throw Problem.field(body.pointer("lease"), "A lease's id must not be empty.");
+                throw Problem.field(body.pointer("lease"), "The lease id must not be empty.");
             }
             return new LeaseChoice.Existing(LeaseIds.idOf(id));
         }
@@ -102,7 +103,7 @@ record LockBody(LockCommand.Acquire command, Duration patience) {
             throw Problem.of(
                     ProblemType.BODY_TOO_LARGE,
                     field,
-                    "A candidate's value must have at most " + Limits.CANDIDATE_VALUE_BYTES_MAX + " bytes.");
+                    "A candidate's value must be at most " + Limits.CANDIDATE_VALUE_BYTES_MAX + " bytes.");
         }
         return value;
     }

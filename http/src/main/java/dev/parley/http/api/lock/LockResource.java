@@ -142,12 +142,11 @@ public final class LockResource implements Resource {
                 throw Problem.of(
                                 ProblemType.LEASE_NOT_FOUND,
                                 "/lease",
-                                "Lease " + lease + " ended while the request waited.")
+                                "Lease " + lease + " expired or was revoked while the request was waiting.")
                         .header(Answer.REVISION, revision);
             case Ended.PlaceUnknown(long lease) ->
-                throw Outcomes.unknown(
-                        "The wait is over, but the place in the queue could not be given up; it ends with its lease "
-                                + lease + " at the latest.");
+                throw Outcomes.unknown("The wait ended, but the request could not be removed from the lock's queue. It"
+                        + " will be removed at the latest when lease " + lease + " ends.");
             case Ended.Stopping stopping -> throw Outcomes.refusal(Replica.Refusal.STOPPING);
             case Ended.ClientGone gone ->
                 throw request.caller().isStillAllowed()

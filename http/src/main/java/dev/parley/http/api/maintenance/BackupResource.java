@@ -61,7 +61,9 @@ public final class BackupResource implements Resource {
         Params params = request.params(ReadLevel.NEWEST);
         ReadLevel level = ReadLevel.of(params);
         DownloadSlots.Slot slot = slots.tryAcquire(request.heap().client())
-                .orElseThrow(() -> Problem.of(ProblemType.QUEUE_FULL, "Another backup of this node is under way."));
+                .orElseThrow(() -> Problem.of(
+                        ProblemType.QUEUE_FULL,
+                        "Another backup of this node is in progress. Try again when it has finished."));
         boolean taken = false;
         try {
             Answer answer = backup(request, level, params.timeout(), slot);
@@ -79,8 +81,9 @@ public final class BackupResource implements Resource {
                 .turns()
                 .acquire(DUTY, timeout)
                 .join()
-                .orElseThrow(
-                        () -> Problem.of(ProblemType.QUEUE_FULL, "Another node of the cluster is taking a backup."));
+                .orElseThrow(() -> Problem.of(
+                        ProblemType.QUEUE_FULL,
+                        "Another node of the cluster is taking a backup. Try again when it has finished."));
         boolean taken = false;
         try {
             Answer answer = backup(request, level, timeout, turn, slot);
@@ -102,8 +105,10 @@ public final class BackupResource implements Resource {
         }
         Checkpoint checkpoint = checkpoints
                 .durable(least.applied(), timeout)
-                .orElseThrow(() ->
-                        Problem.of(ProblemType.TIMED_OUT, "The state was not durable on this node in the time given."));
+                .orElseThrow(() -> Problem.of(
+                        ProblemType.TIMED_OUT,
+                        "The backup timed out while the node was flushing its state to disk. Try again"
+                                + " with a longer timeout."));
         return answer.revision(checkpoint.position().revision()).stream(ARCHIVE, new Copy(checkpoint, turn, slot));
     }
 

@@ -132,8 +132,8 @@ public final class RestoreResource implements Resource {
             if (split == 0) {
                 return problem;
             }
-            return Outcomes.unknown("The restore was split and stopped after " + (restored + deleted) + " keys: "
-                            + problem.detail())
+            return Outcomes.unknown("The keys were being restored in batches, and the restore stopped after "
+                            + (restored + deleted) + " keys: " + problem.detail())
                     .with("restored", restored)
                     .with("deleted", deleted)
                     .with("split", split);

@@ -87,7 +87,8 @@ public final class ScrubResource implements Resource {
         request.params(List.of());
         StateView view = request.replica()
                 .view()
-                .orElseThrow(() -> Problem.of(ProblemType.NOT_READY, "The node has no state to look at yet."));
+                .orElseThrow(() -> Problem.of(
+                        ProblemType.NOT_READY, "The node has not loaded its data yet, so there is nothing to scrub."));
         Run before = last.get();
         boolean mine = !before.running() && last.compareAndSet(before, Run.begun());
         if (!mine) {
@@ -153,9 +154,10 @@ public final class ScrubResource implements Resource {
         }
         if (!run.damaged().isEmpty()) {
             Damage first = run.damaged().getFirst();
-            checkpoints.giveUp(run.store().orElseThrow(), "a scrub found " + first.file() + ": " + first.what());
+            checkpoints.giveUp(
+                    run.store().orElseThrow(), "a scrub found damage in " + first.file() + ": " + first.what());
         } else if (!digestMatches) {
-            checkpoints.giveUp(view.store(), "a scrub found that the live state does not have its digest");
+            checkpoints.giveUp(view.store(), "a scrub found that the current data does not match its digest");
         }
     }
 

@@ -24,15 +24,15 @@ final class ApiDescription {
 
     private static final Map<String, String> STATUSES = Map.of(
             "101",
-            "The connection becomes a WebSocket",
+            "The connection is upgraded to a WebSocket",
             "200",
             "OK",
             "201",
             "Created",
             "202",
-            "Accepted; the work continues",
+            "Accepted; processing continues in the background",
             "204",
-            "Done; there is no content",
+            "Success, with no response body",
             "302",
             "Redirect",
             "304",
@@ -157,7 +157,7 @@ final class ApiDescription {
     private ObjectNode operation(Route route, String method) {
         Operation described = operations.get(method + " " + route.template());
         if (described == null) {
-            throw new IllegalStateException("nobody has described " + method + " " + route.template());
+            throw new IllegalStateException("operations.yaml does not describe " + method + " " + route.template());
         }
         JsonNode notes = described.notes();
         ObjectNode operation = JSON.objectNode();

@@ -22,7 +22,7 @@ record ExampleTarget(Map<String, String> path, Map<String, String> query) {
         String literals = "\\Q" + PLACEHOLDER.matcher(path).replaceAll("\\\\E(?<$1>.+)\\\\Q") + "\\E";
         Matcher example = Pattern.compile(literals).matcher(parts[0]);
         if (!example.matches()) {
-            throw new IllegalStateException(target + " is no example of " + path);
+            throw new IllegalStateException(target + " is not an example of " + path);
         }
         Map<String, String> ofPath = new HashMap<>();
         PLACEHOLDER.matcher(path).results().forEach(name -> ofPath.put(name.group(1), example.group(name.group(1))));

@@ -45,13 +45,13 @@ public record WatchedRange(KeyRange range, List<Named> named) {
         String one = names.getFirst();
         Optional<Bytes> key = params.bytes(one);
         if (named.isEmpty()) {
-            throw Problem.parameter(one, "Say which: one of " + String.join(", ", names) + " must be given.");
+            throw Problem.parameter(one, "One of these parameters is required: " + String.join(", ", names) + ".");
         }
         if (key.isEmpty()) {
             return new WatchedRange(KeyRanges.of(params), named);
         }
         if (named.size() > 1) {
-            throw Problem.parameter(one, "Give either " + one + " or a range.");
+            throw Problem.parameter(one, "Specify either " + one + " or a range, but not both.");
         }
         return ofKey(one, key.get(), named);
     }
@@ -62,13 +62,14 @@ public record WatchedRange(KeyRange range, List<Named> named) {
                 .flatMap(name -> object.text(name).map(value -> new Named(name, Bytes.utf8(value))).stream())
                 .toList();
         if (named.isEmpty()) {
-            throw Problem.field(object.pointer(), "Say what to watch: key, prefix, or start and end.");
+            throw Problem.field(object.pointer(), "Specify what to watch: key, prefix, or start and end.");
         }
         if (!object.has("key")) {
             return new WatchedRange(KeyRanges.of(object), named);
         }
         if (named.size() > 1) {
-            throw Problem.field(object.pointer("key"), "Give either key, or prefix, or start and end.");
+            throw Problem.field(
+                    object.pointer("key"), "Specify only one of: key, prefix, or a range with start and end.");
         }
         return ofKey(object.pointer("key"), named.getFirst().value(), named);
     }

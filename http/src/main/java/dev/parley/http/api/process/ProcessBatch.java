@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.ProcessWait;
 import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.answer.PermissionProblems;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -153,7 +154,8 @@ public final class ProcessBatch implements Resource {
     }
 
     private static Problem takenBack() {
-        return Problem.of(ProblemType.ROLLED_BACK, "Another item of the batch was refused.");
+        return Problem.of(
+                ProblemType.ROLLED_BACK, "This item was rolled back because another item in the batch was refused.");
     }
 
     /** What was there before the batch stays. What cannot be taken back now is told as what it is: registered. */
@@ -189,7 +191,9 @@ public final class ProcessBatch implements Resource {
             json.object().name("name").text(each.name()).name("status").number(each.status());
             each.problem().ifPresent(problem -> {
                 json.name("problem");
-                explained.apply(problem).writeTo(json, request.id(), node, true);
+                PermissionProblems.withUser(
+                                explained.apply(problem), request.caller().user())
+                        .writeTo(json, request.id(), node, true);
             });
             json.end();
         }

@@ -111,7 +111,8 @@ public final class ProcessLogs implements Resource {
             Optional<String> url =
                     Members.find(read.view(), owner).map(Members.Member::url).filter(found -> !owner.equals(node));
             if (url.isEmpty()) {
-                throw read.mark(Problem.of(ProblemType.NO_SUCH_MEMBER, "Node " + owner + " has no output of it."));
+                throw read.mark(
+                        Problem.of(ProblemType.NO_SUCH_MEMBER, "Node " + owner + " has no output from this process."));
             }
             return read.mark(EventWriter.answer(new Remote(
                     peers.url(url.get()) + "/v1/processes/" + name + "/logs?lines=" + lines + "&node=" + owner

@@ -181,7 +181,7 @@ public final class ProcessResource implements Resource {
         }
         return name.isTextual() && ResourceNames.isName(name.textValue())
                 ? List.of()
-                : List.of(new Kind.Fault(pointer + "/name", "must be a name"));
+                : List.of(new Kind.Fault(pointer + "/name", "must be a valid name, such as report-1"));
     }
 
     static Outcome.ProcessStored stored(Result result, Command command) {
@@ -213,7 +213,7 @@ public final class ProcessResource implements Resource {
         body.only(wish == Wish.MIGRATE ? List.of("node") : List.of());
         String node = body.text("node").orElse("");
         if (body.has("node") && !ResourceNames.isName(node)) {
-            throw Problem.field("/node", "node must be a name.");
+            throw Problem.field("/node", "node must be a valid node id.");
         }
         return node;
     }

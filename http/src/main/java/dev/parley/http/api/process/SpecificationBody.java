@@ -156,7 +156,7 @@ final class SpecificationBody {
         String text = canonical(given).toString();
         if (text.length() > Limits.ARGUMENTS_BYTES_MAX / 3
                 && dev.parley.store.data.Bytes.utf8(text).size() > Limits.ARGUMENTS_BYTES_MAX) {
-            fault("arguments", "must have at most " + Limits.ARGUMENTS_BYTES_MAX + " bytes");
+            fault("arguments", "must be at most " + Limits.ARGUMENTS_BYTES_MAX + " bytes");
         }
         return text;
     }
@@ -230,7 +230,7 @@ final class SpecificationBody {
         }
         OptionalInt number = whole(given, min, max);
         if (number.isEmpty()) {
-            fault(at, "must be a whole number of " + min + " to " + max);
+            fault(at, "must be a whole number from " + min + " to " + max);
         }
         return number.orElse(usual);
     }
@@ -248,7 +248,7 @@ final class SpecificationBody {
         Optional<Duration> duration = given.isTextual() ? Durations.parse(given.textValue()) : Optional.empty();
         if (duration.filter(value -> !value.isZero() && value.compareTo(TIMEOUT_MAX) <= 0)
                 .isEmpty()) {
-            fault(at, "must be a duration of 1ms to " + Durations.format(TIMEOUT_MAX));
+            fault(at, "must be a duration from 1ms to " + Durations.format(TIMEOUT_MAX));
             return usual;
         }
         return duration.get();
@@ -268,7 +268,7 @@ final class SpecificationBody {
         }
         OptionalInt number = whole(given, 1, Limits.MEMBERS_MAX);
         if (number.isEmpty()) {
-            fault("redundancy", "must be a whole number of 1 to " + Limits.MEMBERS_MAX + ", or " + EVERY_NODE);
+            fault("redundancy", "must be a whole number from 1 to " + Limits.MEMBERS_MAX + ", or " + EVERY_NODE);
         }
         return number.orElse(1);
     }

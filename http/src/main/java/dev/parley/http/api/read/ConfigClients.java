@@ -50,7 +50,7 @@ public record ConfigClients(RolloutReaders reader) {
     public static ConfigClient client(String text, Function<String, Problem> problem) {
         List<String> parts = parts(text);
         if (parts.isEmpty() || !ResourceNames.isName(parts.getFirst())) {
-            throw problem.apply(" must begin with a name.");
+            throw problem.apply(" must begin with a valid client name, such as orders-1.");
         }
         List<String> labels = parts.subList(1, parts.size());
         labels(labels).ifPresent(why -> {

@@ -60,8 +60,8 @@ public final class UnsealGuard {
                     .ifPresent(entry -> {
                         throw Problem.of(
                                         ProblemType.WOULD_UNSEAL,
-                                        layer + entry
-                                                + " would replace a secret with plain text. Seal the new value, or insist with unseal=true.")
+                                        layer + entry + " would replace a secret with plain text. Seal the new"
+                                                + " value, or use unseal=true to store it unencrypted.")
                                 .with(json -> json.name("path").text(layer + entry));
                     }));
         }

@@ -23,7 +23,7 @@ final class AuthorizationResponse {
         values.put(CALLBACK, callback);
         PARAMETERS.forEach(name -> query.text(name).ifPresent(value -> values.put(name, value)));
         if (text().length() > CHARS_MAX) {
-            throw Problem.parameter("code", "The issuer's response must have at most " + CHARS_MAX + " characters.");
+            throw Problem.parameter("code", "The issuer's response must be at most " + CHARS_MAX + " characters long.");
         }
     }
 
@@ -33,7 +33,7 @@ final class AuthorizationResponse {
                     Params.parseSome(text, List.of(CALLBACK)).text(CALLBACK).orElse(""),
                     Params.parseSome(text, PARAMETERS));
         } catch (Problem malformed) {
-            throw Problem.field("/response", "The response is malformed. " + malformed.detail());
+            throw Problem.field("/response", "The issuer's response is malformed. " + malformed.detail());
         }
     }
 
@@ -68,7 +68,8 @@ final class AuthorizationResponse {
     static Problem denial(String error, String description) {
         String hint =
                 switch (error) {
-                    case "invalid_grant" -> " A code works only once, and often only for a minute. Sign in again.";
+                    case "invalid_grant" ->
+                        " An authorization code works only once, and often expires after a minute. Sign in again.";
                     case "invalid_client", "unauthorized_client" ->
                         " An administrator must check the issuer's audience and client secret.";
                     default -> "";

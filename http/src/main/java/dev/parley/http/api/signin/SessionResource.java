@@ -73,7 +73,10 @@ public final class SessionResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         if (request.hasHeader("Idempotency-Key")) {
-            throw Problem.header("Idempotency-Key", "A code works only once, so this request cannot be repeated.");
+            throw Problem.header(
+                    "Idempotency-Key",
+                    "Signing in does not support Idempotency-Key, because an authorization code works only"
+                            + " once. Remove the header.");
         }
         Body body = JsonObject.read(
                 request,
@@ -108,7 +111,7 @@ public final class SessionResource implements Resource {
         SignInAttempt.Terms terms = attempt.terms();
         try (OpenRead read = staleRead(timeout)) {
             if (Access.token(read.view(), attempt.tokenId(), read.revision()).isPresent()) {
-                throw SignInRefusal.INVALID_ATTEMPT.because("This sign-in has already been finished.");
+                throw SignInRefusal.INVALID_ATTEMPT.because("This sign-in has already been completed.");
             }
             return Access.issuer(read.view(), terms.issuer(), read.revision())
                     .filter(issuer -> issuer.settings().signsInPeople()

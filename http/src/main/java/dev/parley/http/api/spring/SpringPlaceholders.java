@@ -40,7 +40,8 @@ final class SpringPlaceholders {
     private String expand(String text, String path, int depth) {
         workChars += text.length();
         if (depth > DEPTH_MAX || workChars > WORK_CHARS_MAX) {
-            throw new UnrepresentableConfig("The placeholders in " + path + " are circular or expand too far.", true);
+            throw new UnrepresentableConfig(
+                    "The placeholders in " + path + " are circular or exceed the expansion limit.", true);
         }
         StringBuilder result = new StringBuilder();
         int copied = 0;

@@ -88,7 +88,8 @@ public final class SpringResource implements Protocol {
         SpringFile file = SpringFile.named(name)
                 .orElseThrow(() -> Problem.of(
                         ProblemType.NO_SUCH_ROUTE,
-                        "A file is named <application>-<profiles>, and ends in .yml, .yaml, .properties or .json."));
+                        "The file name must be <application>-<profiles>, followed by .yml, .yaml,"
+                                + " .properties or .json."));
         Params params = request.someParams(List.of("resolvePlaceholders"));
         boolean resolves = !params.has("resolvePlaceholders") || params.flag("resolvePlaceholders");
         return serve(request, names(file.applications()), names(file.profiles()), layers -> Answer.of(200)
@@ -99,7 +100,7 @@ public final class SpringResource implements Protocol {
         if (!LABELS.contains(label)) {
             throw Problem.of(
                     ProblemType.NO_SUCH_ROUTE,
-                    "The only labels are main and master, which both mean the present state.");
+                    "The label must be main or master. Both refer to the current configuration.");
         }
     }
 
@@ -208,7 +209,7 @@ public final class SpringResource implements Protocol {
     private static String decode(String segment) {
         return Percent.ofPath(segment)
                 .map(bytes -> Bytes.wrap(bytes).utf8())
-                .orElseThrow(() -> malformed("A percent sign must be followed by two hexadecimal digits."));
+                .orElseThrow(() -> malformed("A percent sign in a URL must be followed by two hexadecimal digits."));
     }
 
     private static Problem malformed(String why) {

@@ -21,7 +21,7 @@ sealed interface WatchId {
         if (body.isText("id")) {
             String text = body.requiredText("id");
             if (text.isEmpty() || text.length() > CHARS_MAX) {
-                throw Problem.field(body.pointer("id"), "id must have 1 to " + CHARS_MAX + " characters.");
+                throw Problem.field(body.pointer("id"), "id must be 1 to " + CHARS_MAX + " characters long.");
             }
             return new Text(text);
         }

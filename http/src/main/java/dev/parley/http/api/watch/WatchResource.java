@@ -2,6 +2,7 @@ package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.config.ReadableFilter;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
@@ -102,7 +103,10 @@ public final class WatchResource implements Resource {
         Optional<Duration> wait = WatchService.wait(request, params);
         Optional<From> from = from(request, params);
         if (initial && (wait.isPresent() || params.has("from"))) {
-            throw Problem.parameter("initial", "initial is for a stream that begins now, without from.");
+            throw Problem.parameter(
+                    "initial",
+                    "The parameter \"initial\" works only for a stream that starts at the current revision, and"
+                            + " cannot be combined with \"from\".");
         }
         if (config
                 && params.flag(ReadableFilter.PARAMETER)

@@ -30,7 +30,10 @@ public record WatchService(Replica replica, WatcherRegistry watches, Environment
             return wait.or(() -> Optional.of(WAIT_DEFAULT));
         }
         if (wait.isPresent()) {
-            throw Problem.parameter("wait", "wait is for a long poll, with Accept: application/json.");
+            throw Problem.parameter(
+                    "wait",
+                    "The parameter \"wait\" applies only to long polls. Send Accept: application/json, or omit"
+                            + " the parameter.");
         }
         return Optional.empty();
     }

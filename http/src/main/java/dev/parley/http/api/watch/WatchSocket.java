@@ -106,7 +106,7 @@ final class WatchSocket implements WebSocketHandler {
 
     @Override
     public void binary(byte[] message) {
-        throw new WebSocketClosing(WebSocketClosing.UNSUPPORTED, "messages are text");
+        throw new WebSocketClosing(WebSocketClosing.UNSUPPORTED, "only text messages are supported");
     }
 
     @Override
@@ -131,7 +131,7 @@ final class WatchSocket implements WebSocketHandler {
     private void cancel(WatchId id, JsonObject body) {
         SocketWatch watch = open.get(id);
         if (watch == null) {
-            throw Problem.field(body.pointer("id"), "There is no watch of this id on this connection.");
+            throw Problem.field(body.pointer("id"), "This connection has no watch with that id.");
         }
         watch.end();
     }
@@ -139,10 +139,13 @@ final class WatchSocket implements WebSocketHandler {
     private void create(WatchId id, JsonObject body) {
         if (open.size() >= WATCHES_MAX) {
             throw Problem.of(
-                    ProblemType.LIMIT_REACHED, "There are " + WATCHES_MAX + " watches on this connection already.");
+                    ProblemType.LIMIT_REACHED, "This connection has reached its limit of " + WATCHES_MAX + " watches.");
         }
         if (open.containsKey(id)) {
-            throw Problem.field(body.pointer("id"), "This id is in use on this connection; its watch goes on.");
+            throw Problem.field(
+                    body.pointer("id"),
+                    "This connection already has a watch with that id. The existing watch continues; choose"
+                            + " another id.");
         }
         SocketFeeds.Wanted wanted = SocketFeeds.read(body, parts.replica());
         Runnable right = parts.caller().hold(wanted.need());
@@ -216,7 +219,7 @@ final class WatchSocket implements WebSocketHandler {
             frames.send(true);
             whole = true;
         } catch (IOException broken) {
-            LOG.atDebug().setCause(broken).log("a client takes nothing any more");
+            LOG.atDebug().setCause(broken).log("Could not send a message to a WebSocket client.");
         } finally {
             sending.unlock();
             if (!whole) { // half a message is none, whatever comes behind it
@@ -253,7 +256,7 @@ final class WatchSocket implements WebSocketHandler {
         void send(boolean last) throws IOException {
             String text = new String(held, java.nio.charset.StandardCharsets.UTF_8);
             if (!session.sendPart(text, last, patience.toMillis())) {
-                throw new IOException("the client takes nothing");
+                throw new IOException("the client has stopped reading");
             }
         }
     }

@@ -34,7 +34,8 @@ final class BoltReader {
     BoltReader(FileChannel file, long size) throws IOException {
         this.file = file;
         this.size = size;
-        Meta first = meta(0).orElseThrow(() -> new DamagedSnapshot("it does not begin as a database of etcd does"));
+        Meta first =
+                meta(0).orElseThrow(() -> new DamagedSnapshot("the file does not have the header of an etcd database"));
         Meta newest = meta(first.pageBytes())
                 .filter(second -> Long.compareUnsigned(second.transaction(), first.transaction()) > 0)
                 .orElse(first);
@@ -67,7 +68,7 @@ final class BoltReader {
         ByteBuffer into = BoltFormat.buffer(bytes);
         while (into.hasRemaining()) {
             if (file.read(into, at + into.position()) < 0) {
-                throw new DamagedSnapshot("it ends within a page");
+                throw new DamagedSnapshot("the file ends in the middle of a database page");
             }
         }
         return into.flip();
@@ -80,7 +81,7 @@ final class BoltReader {
         heldBytes = 0;
         visitPage(root, 0, (key, value) -> {
             if (Arrays.equals(key, name)) {
-                require(value.length >= BoltFormat.BUCKET_BYTES, "a bucket is cut");
+                require(value.length >= BoltFormat.BUCKET_BYTES, "a database bucket is truncated");
                 ByteBuffer content = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN);
                 long first = content.getLong(0);
                 ByteBuffer inside = content.slice(BoltFormat.BUCKET_BYTES, value.length - BoltFormat.BUCKET_BYTES)
@@ -95,7 +96,7 @@ final class BoltReader {
     }
 
     private void visitPage(long number, int depth, Visitor visitor) throws IOException {
-        require(depth < DEPTH_MAX, "a page is there twice");
+        require(depth < DEPTH_MAX, "a database page is referenced twice");
         ByteBuffer page = page(number);
         heldBytes += page.capacity();
         visit(page, depth, visitor);
@@ -103,27 +104,29 @@ final class BoltReader {
     }
 
     private ByteBuffer page(long number) throws IOException {
-        require(number > 1 && number < size / pageBytes, "a page lies outside of the file");
+        require(number > 1 && number < size / pageBytes, "a database page starts beyond the end of the file");
         long at = number * pageBytes;
         ByteBuffer head = read(at, BoltFormat.PAGE_HEAD_BYTES);
-        require(head.getLong(0) == number, "a page is in the place of another");
+        require(head.getLong(0) == number, "a database page has the wrong page number");
         long pages = 1 + Integer.toUnsignedLong(head.getInt(12));
-        require(pages * pageBytes <= Math.min(size - at, Integer.MAX_VALUE), "a page ends outside of the file");
+        require(
+                pages * pageBytes <= Math.min(size - at, Integer.MAX_VALUE),
+                "a database page extends beyond the end of the file");
         // Each page is in one place of one tree, or the tree would have no end.
         pagesLeft -= pages;
-        require(pagesLeft >= 0, "a page is there twice");
-        require(heldBytes + pages * pageBytes <= HELD_BYTES_MAX, "a page is too large");
+        require(pagesLeft >= 0, "a database page is referenced twice");
+        require(heldBytes + pages * pageBytes <= HELD_BYTES_MAX, "a database page is too large");
         return read(at, (int) pages * pageBytes);
     }
 
     private void visit(ByteBuffer page, int depth, Visitor visitor) throws IOException {
-        require(page.capacity() >= BoltFormat.PAGE_HEAD_BYTES, "a bucket is cut");
+        require(page.capacity() >= BoltFormat.PAGE_HEAD_BYTES, "a database bucket is truncated");
         int kind = page.getShort(8);
         int count = Short.toUnsignedInt(page.getShort(10));
-        require(kind == BoltFormat.LEAF || kind == BoltFormat.BRANCH, "a page is of no known kind");
+        require(kind == BoltFormat.LEAF || kind == BoltFormat.BRANCH, "a database page has an unknown type");
         require(
                 BoltFormat.PAGE_HEAD_BYTES + count * BoltFormat.ELEMENT_BYTES <= page.capacity(),
-                "a page has no room for its elements");
+                "a database page is too small for its elements");
         long used = 0;
         for (int i = 0; i < count; i++) {
             int element = BoltFormat.PAGE_HEAD_BYTES + i * BoltFormat.ELEMENT_BYTES;
@@ -133,9 +136,9 @@ final class BoltReader {
                 long key = element + Integer.toUnsignedLong(page.getInt(element + 4));
                 long value = key + Integer.toUnsignedLong(page.getInt(element + 8));
                 long end = value + Integer.toUnsignedLong(page.getInt(element + 12));
-                require(end <= page.capacity(), "a value ends outside of its page");
+                require(end <= page.capacity(), "a value extends beyond its database page");
                 used += end - key;
-                require(used <= page.capacity(), "the values of a page overlap");
+                require(used <= page.capacity(), "the values in a database page overlap");
                 byte[] bytes = page.array();
                 int from = page.arrayOffset();
                 visitor.visit(

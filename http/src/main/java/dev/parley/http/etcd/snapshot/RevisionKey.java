@@ -19,7 +19,7 @@ record RevisionKey(long revision, long place, boolean isDeletion) {
 
     static RevisionKey decode(byte[] key) throws DamagedSnapshot {
         if (key.length < BYTES || key.length > BYTES + 1) {
-            throw new DamagedSnapshot("a revision has " + key.length + " bytes");
+            throw new DamagedSnapshot("a revision key has an invalid length of " + key.length + " bytes");
         }
         ByteBuffer bytes = ByteBuffer.wrap(key);
         return new RevisionKey(bytes.getLong(0), bytes.getLong(Long.BYTES + 1), key.length > BYTES);

@@ -67,8 +67,9 @@ public final class SnapshotReader implements Closeable {
     private static long verifiedSize(FileChannel file) throws IOException {
         long size = file.size() - HASH_BYTES;
         if (size < 0 || !Arrays.equals(hash(file, size), new FilePart(file, size, file.size()).readAllBytes())) {
-            throw new DamagedSnapshot("its checksum does not fit: it is cut, damaged,"
-                    + " or no file that etcdctl snapshot save has written");
+            throw new DamagedSnapshot(
+                    "its checksum does not match: the file is truncated or damaged, or was not written by"
+                            + " etcdctl snapshot save");
         }
         return size;
     }
@@ -99,7 +100,7 @@ public final class SnapshotReader implements Closeable {
         try {
             return KeyValue.parseFrom(message);
         } catch (InvalidProtocolBufferException malformed) {
-            throw new DamagedSnapshot("a value of it is no message of etcd");
+            throw new DamagedSnapshot("the snapshot contains a value that is not a valid etcd record");
         }
     }
 
@@ -170,7 +171,7 @@ public final class SnapshotReader implements Closeable {
                 }
             }
         } catch (InvalidProtocolBufferException malformed) {
-            throw new DamagedSnapshot("a lease of it is no message of etcd");
+            throw new DamagedSnapshot("the snapshot contains a lease that is not a valid etcd record");
         }
         return new SnapshotLease(fields[SnapshotLease.ID], fields[SnapshotLease.TTL], fields[SnapshotLease.LEFT]);
     }

@@ -248,7 +248,7 @@ class ConfigFormsTest {
         Map<String, Bytes> entries = Map.of("a/b", Bytes.utf8("\"x\\u0000y\""));
         assertTrue(assertThrows(UnrepresentableConfig.class, () -> render(ProgramForm.ENV, entries))
                 .sentence()
-                .startsWith("a/b holds"));
+                .startsWith("a/b contains a NUL"));
     }
 
     private static String render(ProgramForm form, Map<String, Bytes> entries) {

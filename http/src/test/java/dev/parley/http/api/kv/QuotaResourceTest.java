@@ -78,7 +78,7 @@ final class QuotaResourceTest {
         HttpReply etcd = SERVER.post("/v3/kv/put", "{\"key\":\"" + key + "\",\"value\":\"eA==\"}");
         assertEquals(429, etcd.status(), etcd::toString);
         assertEquals(
-                "The quota for b/* has no room for this; 1 of 1 keys are in use.",
+                "The write would exceed the quota for b/*: 1 of 1 keys are in use.",
                 etcd.json().path("message").asText());
         SERVER.put("/v1/quotas/b/*", "{\"keys\":0}");
         assertEquals(

@@ -232,7 +232,7 @@ class TransactionResourceTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{} {}|Something follows the JSON value.",
+                "{} {}|There is unexpected content after the JSON value.",
                 "{'a':1,'a':2}|Duplicate field 'a' (line 1, column 11).",
                 "{'a':|Unexpected end-of-input within/between Object entries (line 1, column 6).",
                 "{|Unexpected end-of-input: expected close marker for Object (line 1, column 2)."

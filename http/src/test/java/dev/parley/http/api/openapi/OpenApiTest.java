@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the description of the API with the routes and with the parameters that they take, and sends its examples. */
 class OpenApiTest {
     private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
-    private static final Pattern KNOWN = Pattern.compile("known are (.*)$");
+    private static final Pattern KNOWN = Pattern.compile("valid parameters are (.*)\\.$");
     private static final String UNKNOWN = "z".repeat(40); // far from every name, so the answer lists them all
 
     /** What a cluster of one node in memory, to which no browser speaks, cannot do. */

@@ -171,7 +171,7 @@ final class ChatPageBrowserTest {
 
     /** A page that was open has to show a token, too; it stands in no address. */
     private static void enterWithToken(Page page, String token) {
-        assertThat(page.getByRole(AriaRole.STATUS)).hasText("This cluster asks for a token.");
+        assertThat(page.getByRole(AriaRole.STATUS)).hasText("This cluster requires a token.");
         page.getByLabel("Token").fill("Authorization: Bearer " + token);
         page.keyboard().press("Enter");
         awaitConnected(page);

@@ -103,7 +103,7 @@ final class KeyCommandsTest {
     @Test
     void aLineThatIsTooLongIsRefusedAndTheLoadContinues() {
         run("kv load", put("long/a", "x".repeat(10 << 20)) + put("long/b", "2"))
-                .assertFails(ExitCode.FAILED, "line 1: A line must have at most");
+                .assertFails(ExitCode.FAILED, "line 1: A line must be at most");
         assertEquals("long/b\n", printed("kv ls long/"));
     }
 

@@ -346,7 +346,7 @@ final class ConfigFilesCommandTest {
               c (default)  + level, cannot be delivered
               no value changes in 2 profiles
             """), plan::toString);
-        assertTrue(plan.err().contains("c/_base/x-y and c/_base/x.y would both be called X_Y"), plan::toString);
+        assertTrue(plan.err().contains("c/_base/x-y and c/_base/x.y would both be named X_Y"), plan::toString);
     }
 
     @Test
