@@ -265,9 +265,7 @@ public final class BenchCommand extends PrintingCommand {
                 within("--read-percent", readPercent, 0, 100),
                 within("--bulk-lines", bulkLines, 1, 100_000_000),
                 within("--threads", threads, 1, 64),
-                spoken == Protocol.GRPC || work == Workload.EVENTS || work == Workload.FLEET
-                        ? plainAccess()
-                        : access());
+                spoken == Protocol.GRPC || work == Workload.EVENTS ? plainAccess() : access());
     }
 
     /** As the other commands get in: by the certificates and the token that the environment names. */
@@ -295,7 +293,7 @@ public final class BenchCommand extends PrintingCommand {
                     grpc
                             ? "--protocol grpc supports neither TLS nor tokens"
                             : "--workload " + workload
-                                    + " does not support TLS; use put, get, get-stale, mixed, bulk or lock");
+                                    + " does not support TLS; use put, get, get-stale, mixed, bulk, lock or fleet");
         }
         return access;
     }

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.bench.load;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Changes the configuration that a {@link PollingFleet} follows: two layers of 50 entries each, about 4 kB in a response. */
+/** Changes the configuration that a {@link PollingFleet} follows: two layers of 50 entries and one secret, about 4 kB in a response. */
 final class FleetConfig implements AutoCloseable {
     static final String APPLICATION = "bench-fleet";
     static final String PROFILE = "prod";
@@ -31,11 +32,11 @@ final class FleetConfig implements AutoCloseable {
             .flatMap(stem -> IntStream.range(0, ENTRIES_PER_LAYER).mapToObj(number -> stem + number))
             .toList();
 
+    private static final String SECRET_PATH = LAYER + "password";
     private static final String RELEASES = "/v1/config-releases";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http;
     private final InetSocketAddress node;
     private final BenchAccess access;
 
@@ -45,15 +46,35 @@ final class FleetConfig implements AutoCloseable {
     FleetConfig(InetSocketAddress node, BenchAccess access) {
         this.node = node;
         this.access = access;
+        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        access.tls().ifPresent(client::sslContext);
+        http = client.build();
     }
 
     void create(String version) throws IOException {
         ObjectNode release = changeTo(version);
+        release.withArray("changes")
+                .addObject()
+                .put("path", SECRET_PATH)
+                .put("value", sealIfPossible("the value of a secret"));
         for (String path : OTHER_PATHS) {
             release.withArray("changes").addObject().put("path", path).put("value", "the value of a setting");
         }
         post(RELEASES, release);
         await();
+    }
+
+    /** A node without a key for secrets can still be measured, with a plain value. */
+    private String sealIfPossible(String secret) throws IOException {
+        ObjectNode body = Endpoint.JSON.createObjectNode().put("layer", LAYER).put("value", secret);
+        var sealing = http.sendAsync(request("/v1/config-seals", body), HttpResponse.BodyHandlers.ofString());
+        lastRequest = sealing;
+        await();
+        JsonNode response = Endpoint.JSON.readTree(sealing.join().body());
+        if (!response.has("sealed") && !response.path("type").asText().endsWith(":key-missing")) {
+            throw new IOException("the node refused to seal a secret: " + response);
+        }
+        return response.path("sealed").asText(secret);
     }
 
     void change(String version) {
@@ -82,7 +103,7 @@ final class FleetConfig implements AutoCloseable {
     void delete() throws IOException {
         ObjectNode release = Endpoint.JSON.createObjectNode();
         ArrayNode changes = release.putArray("changes");
-        Stream.concat(OTHER_PATHS.stream(), Stream.of(VERSION_PATH))
+        Stream.concat(OTHER_PATHS.stream(), Stream.of(SECRET_PATH, VERSION_PATH))
                 .forEach(path -> changes.addObject().put("path", path).put("delete", true));
         post(RELEASES, release);
         await();
@@ -94,14 +115,19 @@ final class FleetConfig implements AutoCloseable {
         return body;
     }
 
-    private void post(String path, ObjectNode body) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + node.getHostString() + ":" + node.getPort() + path))
+    private HttpRequest request(String path, ObjectNode body) {
+        String scheme = access.tls().isPresent() ? "https://" : "http://";
+        var request = HttpRequest.newBuilder(URI.create(scheme + node.getHostString() + ":" + node.getPort() + path))
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
         access.addTo(request);
+        return request.build();
+    }
+
+    private void post(String path, ObjectNode body) {
         lastRequest = lastRequest
-                .thenCompose(previous -> http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()))
+                .thenCompose(previous -> http.sendAsync(request(path, body), HttpResponse.BodyHandlers.ofString()))
                 .thenAccept(response -> {
                     if (response.statusCode() / 100 != 2) {
                         throw new CompletionException(new IOException(path + " was refused: " + response.body()));

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class PollingFleet implements Fleet {
     private static final int READ_BYTES = 64 << 10;
+    private static final int POLL_HEADERS_BYTES = 256;
     private static final long POLL_MILLIS = 20;
 
     private final BenchPlan plan;
@@ -30,7 +31,8 @@ final class PollingFleet implements Fleet {
     /** The revision of the first client's latest read. That client is the one that rejects a roll-out. */
     private long firstClientRevision;
 
-    private record Client(int number, SocketChannel channel, String requestHead, AnswerParser parser) {}
+    /** @param unsent the request, while it waits for the end of the TLS handshake */
+    private record Client(int number, Wire wire, String requestHead, AnswerParser parser, ByteBuffer unsent) {}
 
     PollingFleet(BenchPlan plan, FleetProgress progress) throws IOException {
         this.plan = plan;
@@ -54,19 +56,29 @@ final class PollingFleet implements Fleet {
         String head = "GET /v1/config-apps/" + FleetConfig.APPLICATION + "?as=layers&secrets=open&profiles="
                 + FleetConfig.PROFILE + "&client=" + name(number) + " HTTP/1.1\r\nHost: " + target.getHostString() + ":"
                 + target.getPort() + "\r\n" + plan.access().header();
-        var client = new Client(number, SocketChannel.open(target), head, new AnswerParser());
-        client.channel().configureBlocking(false).register(selector, SelectionKey.OP_READ, client);
+        SocketChannel channel = SocketChannel.open(target);
+        var client = new Client(
+                number,
+                plan.access().over(channel, target),
+                head,
+                new AnswerParser(),
+                ByteBuffer.allocate(head.length() + POLL_HEADERS_BYTES));
+        channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, client);
         // Closing with a reset frees the port at once. Two fleets in a row would otherwise use up the ephemeral ports.
-        client.channel().setOption(StandardSocketOptions.SO_LINGER, 0);
+        channel.setOption(StandardSocketOptions.SO_LINGER, 0);
         send(client, "");
     }
 
     /** A request is far smaller than a socket's buffer, which the previous response has proved to be empty. */
     private static void send(Client client, String headers) throws IOException {
-        ByteBuffer request =
-                ByteBuffer.wrap((client.requestHead() + headers + "\r\n").getBytes(StandardCharsets.UTF_8));
-        client.channel().write(request);
-        if (request.hasRemaining()) {
+        byte[] request = (client.requestHead() + headers + "\r\n").getBytes(StandardCharsets.UTF_8);
+        client.unsent().clear().put(request).flip();
+        flush(client);
+    }
+
+    private static void flush(Client client) throws IOException {
+        client.wire().write(client.unsent());
+        if (!client.wire().flush()) {
             throw new IOException("a request did not fit into the socket's buffer");
         }
     }
@@ -96,8 +108,11 @@ final class PollingFleet implements Fleet {
     }
 
     private void read(Client client) throws IOException {
-        if (client.channel().read(incoming.clear()) < 0) {
+        if (client.wire().read(incoming.clear()) < 0) {
             throw new EOFException("the node closed the connection of a client");
+        }
+        if (client.unsent().hasRemaining()) {
+            flush(client);
         }
         AnswerParser response = client.parser();
         if (!response.feed(incoming.flip())) {
