@@ -1,5 +1,6 @@
 package dev.parley.http.etcd;
 
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.answer.QuotaAnswers;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -117,6 +118,7 @@ public final class EtcdFailure extends RuntimeException {
         return switch (why) {
             case NOT_READY, STOPPING -> stopped().passes();
             case NO_QUORUM -> noLeader().passes();
+            case LEASES_FULL -> of(Outcomes.refusal(Refusal.LEASES_FULL));
             case QUEUE_FULL, LOG_FULL ->
                 etcd(Code.RESOURCE_EXHAUSTED, "too many requests").passes();
             case DISK_FULL, ENSEMBLE_QUOTA -> noSpace();
@@ -163,6 +165,9 @@ public final class EtcdFailure extends RuntimeException {
     public static EtcdFailure of(Problem problem) {
         if (problem.type() == ProblemType.AUDIT_LOG_FULL || problem.type() == ProblemType.ISSUER_UNAVAILABLE) {
             return of(Code.UNAVAILABLE, problem.detail()).passes();
+        }
+        if (problem.type() == ProblemType.NODE_FULL) {
+            return of(Code.RESOURCE_EXHAUSTED, problem.detail()).passes();
         }
         if (problem.type() == ProblemType.NOT_READY) {
             return of(Refusal.NOT_READY); // so that clients turn to another node

@@ -29,6 +29,9 @@ final class OpenWatches {
     /** So much is read at once, so that a state is not held for long. */
     static final int BYTES_AT_ONCE = 64 << 10;
 
+    /** The heap that a watch takes besides the copies of its keys. */
+    private static final int IDLE_WATCH_BYTES = 600;
+
     /** After it a watch looks again, though nothing changed. The replica remembers one that was canceled for so long. */
     private static final Duration REST = Duration.ofMinutes(1);
 
@@ -91,15 +94,24 @@ final class OpenWatches {
             right.run();
             return messages.refused(fault.get(), newest);
         }
+        Runnable memory;
+        try {
+            memory = heap.reserveWatch(IDLE_WATCH_BYTES + 3L * request.getSerializedSize());
+        } catch (Problem full) {
+            right.run();
+            return messages.refused(full.detail(), newest);
+        }
         Runnable share;
         try {
             share = caller.take(UserLimit.WATCHES);
         } catch (Problem tooMany) {
+            memory.run();
             right.run();
             return messages.refused(tooMany.detail(), newest);
         }
         Runnable giveBack = () -> {
             share.run();
+            memory.run();
             right.run();
         };
         long id = request.getWatchId() != 0 ? request.getWatchId() : freeId();

@@ -1,12 +1,15 @@
 package dev.parley.http.message;
 
+import com.google.common.math.LongMath;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.memory.MemoryAccount;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how much of the heap the large bodies and responses of all requests take together. Without it, clients that never finish an
@@ -25,21 +28,26 @@ public final class HeapShare {
     /** A client that makes no progress for this long loses its memory to other requests. */
     static final Duration STALLED_AFTER = Duration.ofSeconds(3);
 
-    /** What an open request takes even when it is idle, as measured for a watch. */
-    private static final int OPEN_REQUEST_BYTES = 10_000;
-
-    private static final long OPEN_REQUESTS_BYTES_MAX = MemoryBudget.OPEN_REQUESTS.bytes();
+    /** Connections never borrow the last part of the share, which holds two of the largest request bodies. */
+    private static final long NOT_LENT_BYTES = 16 << 20;
 
     private final long bytesMax;
+    private final long connectionBudget;
     private final AtomicLong held = new AtomicLong();
-    private final AtomicLong openRequests = new AtomicLong();
+    private final AtomicLong connectionBytes = new AtomicLong();
 
     /** The parts that hold memory. */
     private final Set<Part> holders = ConcurrentHashMap.newKeySet();
 
     /** @param bytesMax that all parts may hold together */
     public HeapShare(long bytesMax) {
+        this(bytesMax, MemoryBudget.CONNECTIONS.bytes());
+    }
+
+    /** @param connectionBudget the bytes that connections can reserve before they borrow from the parts */
+    public HeapShare(long bytesMax, long connectionBudget) {
         this.bytesMax = bytesMax;
+        this.connectionBudget = connectionBudget;
     }
 
     public static long bytesOfThisHeap() {
@@ -137,6 +145,11 @@ public final class HeapShare {
             };
         }
 
+        /** As {@link #tryReserve}, for one of the watches on this request's stream. @throws Problem if there is no room */
+        public Runnable reserveWatch(long watchBytes) {
+            return tryReserve(watchBytes).orElseThrow(HeapShare::tooManyConnections);
+        }
+
         /** The client of this part's request. */
         public ClientProgress client() {
             return client;
@@ -144,9 +157,7 @@ public final class HeapShare {
 
         @Override
         public void close() {
-            if (closed.compareAndSet(false, true)) {
-                openRequests.decrementAndGet();
-            }
+            closed.set(true);
             releaseAll();
         }
 
@@ -164,14 +175,34 @@ public final class HeapShare {
     }
 
     public Part part(ClientProgress client) {
-        openRequests.incrementAndGet();
         return new Part(client);
     }
 
-    /** Thousands of open requests leave less room for large ones. */
+    /** How many bytes {@link #tryReserve} grants in total. */
+    public long connectionBytesMax() {
+        return LongMath.saturatedAdd(connectionBudget, Math.max(0, bytesMax - NOT_LENT_BYTES));
+    }
+
+    /**
+     * Reserves the memory that a connection, call or watch takes while it is open.
+     *
+     * @return an idempotent action that releases the memory, or empty if there is no room
+     */
+    public Optional<Runnable> tryReserve(long bytes) {
+        long total = connectionBytes.addAndGet(bytes);
+        boolean fits =
+                total <= connectionBudget || (total <= connectionBytesMax() && (isFree(0) || evictStalled(0, null)));
+        if (!fits) {
+            connectionBytes.addAndGet(-bytes);
+            return Optional.empty();
+        }
+        var unreleased = new AtomicLong(bytes);
+        return Optional.of(() -> connectionBytes.addAndGet(-unreleased.getAndSet(0)));
+    }
+
     private long limit() {
-        long excess = openRequests.get() * OPEN_REQUEST_BYTES - OPEN_REQUESTS_BYTES_MAX;
-        return bytesMax - Math.clamp(excess, 0, bytesMax / 2);
+        long lent = Math.max(0, connectionBytes.get() - connectionBudget);
+        return bytesMax - lent;
     }
 
     private boolean isFree(long bytes) {
@@ -179,7 +210,7 @@ public final class HeapShare {
     }
 
     /** Aborts no more requests than necessary, and returns whether the bytes are free afterwards. */
-    private boolean evictStalled(long wanted, Part requester) {
+    private boolean evictStalled(long wanted, @Nullable Part requester) {
         for (Part holder : holders) {
             if (holder != requester
                     && holder.bytes.get() > 0
@@ -196,5 +227,12 @@ public final class HeapShare {
 
     public static Problem full() {
         return Problem.of(ProblemType.QUEUE_FULL, "The node is handling too many large requests. Try again later.");
+    }
+
+    public static Problem tooManyConnections() {
+        return Problem.of(
+                ProblemType.NODE_FULL,
+                "This node has reached its limit of connections and watches, which depends on its memory."
+                        + " Use another node, add nodes, or give this node more memory.");
     }
 }

@@ -49,6 +49,7 @@ public enum ProblemType {
     NOT_READY(503, "not-ready", "The node is not ready"),
     NO_LEADER(503, "no-leader", "The cluster has no leader"),
     NO_QUORUM(503, "no-quorum", "The cluster has no quorum"),
+    NODE_FULL(503, "node-full", "The node has reached its limit of connections or leases"),
     QUEUE_FULL(503, "queue-full", "The node has too many requests in progress"),
     LOG_FULL(503, "log-full", "The replicated log is full"),
     AUDIT_LOG_FULL(503, "audit-log-full", "The audit log cannot be written"),

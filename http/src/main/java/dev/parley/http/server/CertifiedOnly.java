@@ -19,7 +19,7 @@ import org.eclipse.jetty.util.Callback;
  * the probes of Kubernetes and of load balancers have none, and because a failed handshake tells a user little.
  */
 final class CertifiedOnly extends Handler.Abstract.NonBlocking {
-    private static final Set<String> PROBES = Set.of("/livez", "/readyz", "/health");
+    static final Set<String> PROBES = Set.of("/livez", "/readyz", "/health");
     private static final String DETAIL =
             "This node requires a client certificate, because tls.client-certificates is set to required. For"
                     + " the command line, set PARLEY_CERTIFICATE_FILE.";

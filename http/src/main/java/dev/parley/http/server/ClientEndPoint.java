@@ -7,6 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -46,7 +48,8 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     /** See {@link #expectNoInput}. */
     private int readsToSkip;
 
-    private @Nullable Runnable atEnd;
+    private volatile boolean isAdmitted;
+    private final List<Runnable> atEnd = new ArrayList<>(2);
     private boolean ended;
 
     ClientEndPoint(
@@ -100,10 +103,25 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
             if (belongs || ended) {
                 return;
             }
-            atEnd = take.get();
+            atEnd.add(take.get());
             belongs = true;
         }
         strangers.remove(this);
+    }
+
+    /** Whether {@link ConnectionAdmission} has reserved memory for this connection. */
+    boolean isAdmitted() {
+        return isAdmitted;
+    }
+
+    /** @param release runs when the connection closes, or at once if it is already closed */
+    synchronized void admit(Runnable release) {
+        isAdmitted = true;
+        if (ended) {
+            release.run();
+        } else {
+            atEnd.add(release);
+        }
     }
 
     @Override
@@ -260,14 +278,12 @@ final class ClientEndPoint extends SocketChannelEndPoint implements Strangers.St
     public void onClose(@Nullable Throwable failure) {
         super.onClose(failure);
         strangers.remove(this);
-        Runnable release;
+        List<Runnable> releases;
         synchronized (this) {
             ended = true;
-            release = atEnd;
-            atEnd = null;
+            releases = List.copyOf(atEnd);
+            atEnd.clear();
         }
-        if (release != null) {
-            release.run();
-        }
+        releases.forEach(Runnable::run);
     }
 }

@@ -10,6 +10,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionFactory;
@@ -25,6 +26,7 @@ final class KeepAliveConnector extends ServerConnector {
     private static final int IDLE_SECONDS = 8;
     private static final int PROBE_EVERY_SECONDS = 2;
     private static final int PROBES_MAX = 3;
+    private static final long SILENCE_WHEN_FULL_MILLIS = 2_000;
     private static final long CHECK_HEADERS_EVERY_MILLIS = 10_000;
 
     private final Strangers strangers;
@@ -57,7 +59,22 @@ final class KeepAliveConnector extends ServerConnector {
     private void lookForStrangers() {
         if (isRunning()) {
             strangers.look();
+            if (!isAccepting()) {
+                dismissSilentSockets();
+            }
             getScheduler().schedule(this::lookForStrangers, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Sockets that were never admitted must not keep a full node from accepting requests. */
+    private void dismissSilentSockets() {
+        for (EndPoint socket : getConnectedEndPoints()) {
+            if (socket instanceof ClientEndPoint client
+                    && !client.isAdmitted()
+                    && !client.isBusy()
+                    && client.getIdleFor() > SILENCE_WHEN_FULL_MILLIS) {
+                client.dismiss();
+            }
         }
     }
 

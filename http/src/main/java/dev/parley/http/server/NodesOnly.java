@@ -12,7 +12,7 @@ import org.eclipse.jetty.util.Callback;
 
 /** Keeps what nodes ask each other from everybody whose connection did not show the certificate of a node. */
 final class NodesOnly extends Handler.Abstract.NonBlocking {
-    private static final String INTERNAL = "/internal/";
+    static final String INTERNAL = "/internal/";
 
     private final NodeTls tls;
     private final ServerErrors errors;

@@ -44,7 +44,6 @@ public final class ParleyHttp implements AutoCloseable {
     public static final Duration STOP_PATIENCE = Duration.ofSeconds(5);
 
     private static final int REQUEST_HEAD_BYTES_MAX = 32 << 10;
-    private static final int CONNECTIONS_MAX = 20_000;
 
     /** How long a client may send or take nothing in the middle of a request; between requests see {@link Http1Connections}. */
     private static final Duration IDLE_MAX = Duration.ofSeconds(60);
@@ -117,8 +116,8 @@ public final class ParleyHttp implements AutoCloseable {
         WebSockets sockets = new WebSockets();
         AnswerWriter writer = new AnswerWriter(config.node(), api, sockets);
         HeapShare heap = new HeapShare(config.heapBytes());
-        ApiHandler handler = new ApiHandler(
-                new DirectRouter(protocols.routes()), api, writer, ids, config.limits(), heap, environment.nanos());
+        var router = new DirectRouter(protocols.routes());
+        ApiHandler handler = new ApiHandler(router, api, writer, ids, config.limits(), heap, environment.nanos());
         ServerErrors errors = new ServerErrors(problems, writer, ids);
         GrpcHandler grpc = new GrpcHandler(access, protocols.etcd(), heap, meters);
         List<Handler> handlers = new ArrayList<>();
@@ -129,12 +128,13 @@ public final class ParleyHttp implements AutoCloseable {
                 .filter(tls -> config.admission().commonNameAsUser())
                 .ifPresent(tls -> handlers.add(new CertificateUsers(tls)));
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
-        handlers.addAll(List.of(handler, grpc));
+        var admission = new ConnectionAdmission(router, heap, errors, environment.nanos());
+        handlers.addAll(List.of(admission, handler, grpc));
         Handler everything = new Everything(handlers, handler);
         config.tls().ifPresent(tls -> meters.certificate(tls::expiry, environment.epochMillis()));
         Strangers strangers = new Strangers(environment.nanos(), access::enforces);
         Javalin javalin = Javalin.create(settings -> {
-            configure(settings, config, strangers, everything, errors);
+            configure(settings, config, strangers, admission.socketsMax(), everything, errors);
             new JavalinRoutes(protocols.routes(), api, writer).configure(settings);
         });
         try {
@@ -142,18 +142,18 @@ public final class ParleyHttp implements AutoCloseable {
         } catch (JavalinBindException failure) {
             throw new AddressUnavailable(config.address(), config.port(), failure);
         }
-        config.etcdPort().ifPresent(port -> listenAlso(javalin, config, strangers, port));
+        config.etcdPort().ifPresent(port -> listenAlso(javalin, config, strangers, admission.socketsMax(), port));
         CountDownLatch end = new CountDownLatch(1);
         Thread.ofVirtual().name("parley-last-hour").start(() -> meters.keepLastHour(environment.epochMillis(), end));
         return new ParleyHttp(javalin, api, access, stopping, watches, sockets, end);
     }
 
     /** Opens another port, on which everything is served as well. */
-    private static void listenAlso(Javalin javalin, HttpConfig config, Strangers strangers, int port) {
+    private static void listenAlso(Javalin javalin, HttpConfig config, Strangers strangers, int socketsMax, int port) {
         Server server = javalin.jettyServer().server();
         HttpConfiguration http = new HttpConfiguration();
         configure(http);
-        ServerConnector connector = connector(server, http, config, strangers, port);
+        ServerConnector connector = connector(server, http, config, strangers, socketsMax, port);
         server.addConnector(connector);
         try {
             connector.start();
@@ -165,7 +165,12 @@ public final class ParleyHttp implements AutoCloseable {
 
     /** Configures the Jetty server that Javalin creates. */
     private static void configure(
-            JavalinConfig settings, HttpConfig config, Strangers strangers, Handler everything, ServerErrors errors) {
+            JavalinConfig settings,
+            HttpConfig config,
+            Strangers strangers,
+            int socketsMax,
+            Handler everything,
+            ServerErrors errors) {
         settings.startup.showJavalinBanner = false;
         settings.startup.showOldJavalinVersionWarning = false;
         settings.startup.startupWatcherEnabled = false;
@@ -177,7 +182,8 @@ public final class ParleyHttp implements AutoCloseable {
             ServerWebSocketContainer.ensure(server);
         });
         settings.jetty.modifyHttpConfiguration(ParleyHttp::configure);
-        settings.jetty.addConnector((server, http) -> connector(server, http, config, strangers, config.port()));
+        settings.jetty.addConnector(
+                (server, http) -> connector(server, http, config, strangers, socketsMax, config.port()));
     }
 
     /** The handlers of the server, in the order in which they see a request. */
@@ -223,13 +229,13 @@ public final class ParleyHttp implements AutoCloseable {
     }
 
     private static ServerConnector connector(
-            Server server, HttpConfiguration http, HttpConfig config, Strangers strangers, int port) {
+            Server server, HttpConfiguration http, HttpConfig config, Strangers strangers, int socketsMax, int port) {
         ServerConnector connector = new KeepAliveConnector(server, strangers, PortProtocols.of(http, config.tls()));
         connector.setHost(config.address());
         connector.setPort(port);
         connector.setIdleTimeout(IDLE_MAX.toMillis());
         connector.setAcceptQueueSize(1_024);
-        var limit = new NetworkConnectionLimit(CONNECTIONS_MAX, connector);
+        var limit = new NetworkConnectionLimit(socketsMax, connector);
         limit.setEndPointIdleTimeout(IDLE_MAX.toMillis()); // when there is no room for new ones
         connector.addBean(limit);
         return connector;

@@ -79,15 +79,32 @@ class EvictionTest {
     @Test
     void idleStreamsAndLargeRequestsShareOneLimit() {
         long limit = MemoryBudget.REQUESTS.bytes(368 << 20);
-        HeapShare heap = new HeapShare(limit);
+        long connections = MemoryBudget.CONNECTIONS.bytes(368 << 20);
+        HeapShare heap = new HeapShare(limit, connections);
         HeapShare.Part large = heap.part();
-        List<HeapShare.Part> streams = Stream.generate(heap::part).limit(5_000).toList();
-        long left = limit + MemoryBudget.OPEN_REQUESTS.bytes() - streams.size() * 10_000L;
+        List<Runnable> streams = Stream.generate(() -> heap.tryReserve(10_000).orElseThrow())
+                .limit(5_000)
+                .toList();
+        long left = limit + connections - streams.size() * 10_000L;
 
         assertFalse(large.hasRoom(left + 1));
         assertTrue(large.hasRoom(limit / 2));
 
-        streams.forEach(HeapShare.Part::close);
+        streams.forEach(Runnable::run);
         assertTrue(large.hasRoom(limit));
+    }
+
+    @Test
+    void connectionsBorrowOnlyMemoryThatRequestsAreNotUsing() {
+        HeapShare heap = new HeapShare(64 << 20, 0);
+        Client uploader = new Client();
+        assertTrue(heap.part(uploader).take(64 << 20));
+        assertTrue(heap.tryReserve(1).isEmpty());
+
+        uploader.stalledFor = HeapShare.STALLED_AFTER;
+
+        assertTrue(heap.tryReserve(48 << 20).isPresent());
+        assertTrue(heap.tryReserve(1).isEmpty());
+        assertTrue(heap.part().take(16 << 20));
     }
 }

@@ -67,6 +67,9 @@ final class ProposeQueue {
         if (command instanceof ClientCommand && quota.refusesClients()) {
             return Optional.of(Refusal.LOG_FULL);
         }
+        if (!LeaseAdmission.hasRoom(command, store.map())) {
+            return Optional.of(Refusal.LEASES_FULL);
+        }
         return hasRoom(command) ? offer(request) : Optional.of(Refusal.DISK_FULL);
     }
 

@@ -165,6 +165,8 @@ public interface Replica {
         QUEUE_FULL,
         /** The log has as many untrimmed bytes as it may, or nearly so. */
         LOG_FULL,
+        /** The command would create a lease, and this node's heap has no room for another one. */
+        LEASES_FULL,
         /** The disk is nearly full, and the command takes space. */
         DISK_FULL,
         /** An external ZooKeeper's hard quota has no room for the entry. */

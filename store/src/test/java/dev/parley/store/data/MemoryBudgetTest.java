@@ -22,10 +22,20 @@ class MemoryBudgetTest {
         assertTrue(flags.find(), "the launcher sets the default heap");
         long heap = (Long.parseLong(flags.group(1)) << 20) - (Long.parseLong(flags.group(2)) << 20) / SURVIVOR_FRACTION;
 
+        assertAllLimitsFit(heap);
+    }
+
+    @Test
+    void allLimitsTogetherFitIntoEverySupportedHeap() {
+        for (long heap = MemoryBudget.SMALL_HEAP; heap <= 32L << 30; heap += 1 << 20) {
+            assertAllLimitsFit(heap);
+        }
+    }
+
+    private static void assertAllLimitsFit(long heap) {
         long sum = Arrays.stream(MemoryBudget.values())
                 .mapToLong(limit -> limit.bytes(heap))
                 .sum();
-
         assertTrue(sum < heap, () -> "the limits add up to " + (sum >> 20) + " MiB, but the heap has " + (heap >> 20));
     }
 

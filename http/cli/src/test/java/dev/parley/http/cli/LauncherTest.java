@@ -295,4 +295,26 @@ final class LauncherTest {
         Files.writeString(file, content);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
+
+    @Test
+    void onlyAProductionNodeSizesItsHeapFromTheMachine() throws Exception {
+        jar();
+
+        List<String> node = words("", "node");
+        assertTrue(node.contains("-XX:MaxRAMPercentage=50"), node::toString);
+        assertTrue(node.stream().noneMatch(word -> word.startsWith("-Xm")), node::toString);
+        assertTrue(words("", "dev").contains("-Xmx384m"));
+        assertTrue(words("", "cluster").contains("-Xmx384m"));
+        assertFalse(words("-XX:MaxRAMPercentage=80", "node").contains("-XX:ErgoHeapSizeLimit=4g"));
+    }
+
+    @Test
+    void aHeapSizeInTheVariablesOfTheJvmWins() throws Exception {
+        jar();
+
+        List<String> words =
+                run(0, Map.of("PARLEY_JAVA_HOME", jdk("21.0.1").toString(), "JAVA_TOOL_OPTIONS", "-Xmx1g"), "dev");
+
+        assertTrue(words.indexOf("-Xmx1g") > words.indexOf("-Xmx384m"), words::toString);
+    }
 }

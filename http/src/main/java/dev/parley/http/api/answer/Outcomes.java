@@ -375,6 +375,11 @@ public final class Outcomes {
                         ProblemType.QUEUE_FULL,
                         "Too many requests are waiting on this node. Try again later. The setting"
                                 + " requests.queue-max limits the number of queued writes.");
+            case LEASES_FULL ->
+                Problem.of(
+                        ProblemType.NODE_FULL,
+                        "The cluster has as many leases as fit into this node's memory. Revoke leases, share one lease"
+                                + " among several keys, or give the nodes more memory.");
             case LOG_FULL ->
                 Problem.of(
                         ProblemType.LOG_FULL,

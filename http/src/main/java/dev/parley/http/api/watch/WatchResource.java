@@ -2,7 +2,6 @@ package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.config.ReadableFilter;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
@@ -82,8 +81,8 @@ public final class WatchResource implements Resource {
         request.params(List.of());
         return Answer.socket(
                 request,
-                new WatchSocket(
-                        new WatchSocket.Parts(desk.on(request.replica()), request.caller(), request.id(), node)));
+                new WatchSocket(new WatchSocket.Parts(
+                        desk.on(request.replica()), request.caller(), request.heap(), request.id(), node)));
     }
 
     /** Where a watch begins, and who said so. */

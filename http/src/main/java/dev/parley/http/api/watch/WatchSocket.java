@@ -2,6 +2,7 @@ package dev.parley.http.api.watch;
 
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.settings.Environment;
+import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
@@ -34,8 +35,11 @@ final class WatchSocket implements WebSocketHandler {
 
     private static final int MESSAGE_BYTES_MAX = 64 << 10;
     private static final int HEARTBEATS_MISSED_MAX = 2;
+    /** The heap that a watch takes, including the stack of its thread. */
+    private static final int IDLE_WATCH_BYTES = 4_000;
+
     /** @param requestId of the handshake */
-    record Parts(WatchService desk, Caller caller, String requestId, String node) {
+    record Parts(WatchService desk, Caller caller, HeapShare.Part heap, String requestId, String node) {
         Replica replica() {
             return desk.replica();
         }
@@ -150,10 +154,23 @@ final class WatchSocket implements WebSocketHandler {
         SocketFeeds.Wanted wanted = SocketFeeds.read(body, parts.replica());
         Runnable right = parts.caller().hold(wanted.need());
         try {
-            begin(id, wanted.open().get(), right);
+            beginIfRoom(id, wanted, right);
         } catch (Problem refused) {
             right.run();
             throw refused;
+        }
+    }
+
+    private void beginIfRoom(WatchId id, SocketFeeds.Wanted wanted, Runnable right) {
+        Runnable memory = parts.heap().reserveWatch(IDLE_WATCH_BYTES);
+        try {
+            begin(id, wanted.open().get(), () -> {
+                memory.run();
+                right.run();
+            });
+        } catch (RuntimeException failure) {
+            memory.run();
+            throw failure;
         }
     }
 
