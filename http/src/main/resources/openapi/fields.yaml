@@ -351,6 +351,40 @@ schemas:
     last_seen: When it last had a request open
     state: current, behind, canary, rejected or gone
     reason: Why it rejected its configuration
+  LayerRollout:
+    id: The id of the roll-out
+    state: running, paused or stopped
+  LayerState:
+    application: The name of the application
+    profile: The name of the profile
+    empty: True if the layer has no entries of its own
+    protected: True if a protection covers at least a part of the layer
+    frozen: True if a freeze covers at least a part of the layer
+    rollouts: The unfinished roll-outs, and a stopped one until the layer gets another value or roll-out
+    reviews: The ids of the reviews that wait for an approval
+  LayerStateList:
+    items: The layers that the caller may read, ordered by prefix
+  ExplainedValue:
+    name: The name that the application sees
+    value: The stable value, with its secrets sealed
+    path: The entry that the value comes from
+    hides: The entries that the value overrides
+  PipelineWrite:
+    revision: The revision of the release
+  ReadableValues:
+    values: The merged values
+    hidden_layers: The layers that have entries, but were left out because the caller may not read them
+    pipeline: The last release in which a pipeline wrote the application's layer of the first profile
+  InstanceCount:
+    application: The name of the application
+    current: How many instances are up to date
+    behind: How many instances have not reported on the latest change
+    canary: How many instances get the value of an unfinished roll-out
+    rejected: How many instances have rejected their configuration
+  InstanceCountList:
+    items: The applications that have connected instances in a profile that the caller may read
+    unreachable: The nodes that did not respond, whose instances are not counted
+    truncated: True if a node has more instances than it can report, which is about 25,000
   InstancePage:
     items: The instances, ordered by name
     unreachable: The nodes that did not respond, whose instances may be missing

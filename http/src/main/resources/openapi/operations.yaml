@@ -155,6 +155,12 @@ configuration:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
     {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, effect, unseal, emergency], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+  GET /v1/config-overview:
+    {id: listLayerStates, does: "List the layers with their protections, roll-outs and reviews", query: [application, read], 200: LayerStateList}
+  GET /v1/config-overview/<application>:
+    {id: getReadableValues, does: Show an application's values from the layers that the caller may read, needs: "The request needs `read config` on the application's layer of the first profile.", ask: "/v1/config-overview/orders?profiles=prod", query: [profiles, read], 200: ReadableValues}
+  GET /v1/config-instances:
+    {id: countInstances, does: Count the connected instances of each application by state, query: [read], 200: InstanceCountList}
   GET /v1/config-instances/<application>:
     {id: listInstances, does: List the instances of an application, needs: "The request needs `read config` on the application's layer of each profile that it names, or else on all of its layers.", ask: "/v1/config-instances/orders?profiles=prod", query: [profiles, page, read], 200: InstancePage}
   GET /v1/config-trials:

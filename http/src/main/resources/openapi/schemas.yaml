@@ -61,6 +61,7 @@ parameters:
   permission: [text, "The permission to check, such as read key orders/*"]
   prefix: [text, "Select only names with this prefix"]
   prev: [boolean, "Include the previous value"]
+  application: [text, "Select only the layers of this application and the shared layers"]
   profiles: [text, "Up to 8 profiles, separated by commas; in a read, later ones win (default: default)"]
   quorum: [text, "How many members must accept the change: majority (default), all or a number"]
   refused: [boolean, "Return only requests that were answered with 401 or 403"]
@@ -198,6 +199,14 @@ schemas:
   RolloutClients: {read: integer, applied: integer, rejected: integer, silent: integer, left: integer, vanished: integer}
   RolloutHealth: {status: text, (reason): text}
   ConfigInstance: {client: text, labels: text, profiles: text, node: text, last_seen: time, state: text, (reason): text}
+  LayerRollout: {id: text, state: text}
+  LayerState: {application: text, profile: text, empty: boolean, protected: boolean, frozen: boolean, rollouts: [LayerRollout], reviews: [text]}
+  LayerStateList: {revision: integer, items: [LayerState], (filtered): boolean}
+  ExplainedValue: {name: text, value: json, path: text, hides: [text]}
+  PipelineWrite: {revision: integer, at: time, author: text}
+  ReadableValues: {revision: integer, values: [ExplainedValue], hidden_layers: [text], (pipeline): PipelineWrite}
+  InstanceCount: {application: text, current: integer, behind: integer, canary: integer, rejected: integer}
+  InstanceCountList: {revision: integer, items: [InstanceCount], unreachable: [text], truncated: boolean, (filtered): boolean}
   InstancePage: {items: [ConfigInstance], unreachable: [text], revision: integer, more: boolean, next: text or null}
   TrialList: {rollouts: [integer]}
   TrialReport: {rollout: NumberOrText, (client): text, session: text, status: text, (reason): text}

@@ -39,6 +39,7 @@ import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigHistoryResource;
 import dev.parley.http.api.config.ConfigInstanceResource;
 import dev.parley.http.api.config.ConfigListResource;
+import dev.parley.http.api.config.ConfigOverviewResource;
 import dev.parley.http.api.config.ConfigProposalResource;
 import dev.parley.http.api.config.ConfigProtectionResource;
 import dev.parley.http.api.config.ConfigReleaseResource;
@@ -214,6 +215,7 @@ public final class Routes implements Protocol {
                 new ConfigProtectionResource(),
                 new ConfigAckResource(),
                 new ConfigTrialResource(),
+                new ConfigOverviewResource(applicationReads),
                 new ConfigInstanceResource(
                         applicationReads,
                         peers,

@@ -86,7 +86,10 @@ public final class ConfigAppResource implements Resource {
                 layers -> Answer.of(200)
                         .body(Answer.JSON, layers.body(name + layers.stack().revision(), layers.stack()::toJson));
             case "explain" ->
-                layers -> Answer.json(200, explanation(layers.stack().revision(), layers.merged()));
+                layers -> Answer.json(
+                        200,
+                        beginExplanation(layers.stack().revision(), layers.merged())
+                                .end());
             default -> {
                 ProgramForm form = ProgramForm.named(name)
                         .orElseThrow(() -> Problem.parameter(
@@ -99,7 +102,8 @@ public final class ConfigAppResource implements Resource {
         };
     }
 
-    private static JsonWriter explanation(long revision, MergedConfig merged) {
+    /** Leaves the object open for further members. */
+    static JsonWriter beginExplanation(long revision, MergedConfig merged) {
         JsonWriter json = new JsonWriter(1 << 12);
         json.object().name("revision").number(revision).name("values").array();
         for (Property property : merged.properties()) {
@@ -108,6 +112,6 @@ public final class ConfigAppResource implements Resource {
             property.hidden().stream().map(Property.Source::path).distinct().forEach(json::text);
             json.endArray().end();
         }
-        return json.endArray().end();
+        return json.endArray();
     }
 }

@@ -33,6 +33,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.view.Members;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -49,9 +50,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** {@code /v1/config-instances/<application>}: asks every node which instances it has seen, and lists them with their states. */
+/** {@code /v1/config-instances}: asks every node which instances it has seen, and lists or counts them with their states. */
 public final class ConfigInstanceResource implements Resource {
-    private static final String INTERNAL_PATH = "/internal/v1/config-instances/";
+    private static final String INTERNAL_PATH = "/internal/v1/config-instances";
     private static final List<String> PARAMETERS = Stream.concat(
                     Stream.of("profiles", "limit", "after"), ReadLevel.NEWEST.stream())
             .toList();
@@ -84,9 +85,14 @@ public final class ConfigInstanceResource implements Resource {
                                 RouteRights.some(AccessKind.CONFIG),
                                 AuditClass.DATA)
                         .get(this::list),
-                Route.local(INTERNAL_PATH + "<application>", RouteRights.NODES, AuditClass.NONE)
+                Route.local(INTERNAL_PATH + "/<application>", RouteRights.NODES, AuditClass.NONE)
                         .undescribed()
-                        .get(this::listOwn));
+                        .get(this::listOwn),
+                Route.replicated("/v1/config-instances", RouteRights.some(AccessKind.CONFIG), AuditClass.DATA)
+                        .get(this::count),
+                Route.local(INTERNAL_PATH, RouteRights.NODES, AuditClass.NONE)
+                        .undescribed()
+                        .get(this::census));
     }
 
     private static Selection selection(Context ctx, Params params) {
@@ -107,6 +113,32 @@ public final class ConfigInstanceResource implements Resource {
         return Answer.of(200).body(Answer.JSON, sightings.toString().getBytes(StandardCharsets.UTF_8));
     }
 
+    private Answer census(Context ctx) {
+        InternalResource.requireSecret(ApiRequest.of(ctx), internal);
+        try {
+            return Answer.of(200)
+                    .body(
+                            Answer.JSON,
+                            JSON.writeValueAsBytes(applications.instances().census()));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private Answer count(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
+            var counts = new InstanceCounts(request);
+            JsonWriter json = new JsonWriter(4 << 10).object();
+            json.name("revision").number(read.revision()).name("unreachable").array();
+            askOthers(Members.all(read.view()), INTERNAL_PATH, InstanceRegistry.Census.class)
+                    .forEach((node, response) -> response.join().ifPresentOrElse(counts::add, () -> json.text(node)));
+            counts.add(applications.instances().census());
+            counts.write(json.endArray(), read, applications.merges());
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+
     private Answer list(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(PARAMETERS);
@@ -116,8 +148,9 @@ public final class ConfigInstanceResource implements Resource {
             List<Sighting> sightings = new ArrayList<>();
             JsonWriter json =
                     new JsonWriter(4 << 10).object().name("unreachable").array();
-            askOthers(Members.all(read.view()), selection).forEach((node, response) -> response.join()
-                    .ifPresentOrElse(sightings::addAll, () -> json.text(node)));
+            askOthers(Members.all(read.view()), internalTarget(selection), Sighting[].class)
+                    .forEach((node, response) -> response.join()
+                            .ifPresentOrElse(found -> sightings.addAll(List.of(found)), () -> json.text(node)));
             sightings.addAll(applications.instances().sightings(selection));
             List<Sighting> page = selection.page(sightings.stream());
 
@@ -148,31 +181,32 @@ public final class ConfigInstanceResource implements Resource {
                 prefix -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)))));
     }
 
-    private Map<String, CompletableFuture<Optional<List<Sighting>>>> askOthers(
-            List<Members.Member> members, Selection selection) {
-        Map<String, CompletableFuture<Optional<List<Sighting>>>> responses = new TreeMap<>();
+    private static String internalTarget(Selection selection) {
+        return INTERNAL_PATH + "/" + selection.application() + "?limit=" + selection.limit()
+                + "&after=" + URLEncoder.encode(selection.after(), StandardCharsets.UTF_8)
+                + (selection.profiles().isEmpty() ? "" : "&profiles=" + String.join(",", selection.profiles()));
+    }
+
+    private <T> Map<String, CompletableFuture<Optional<T>>> askOthers(
+            List<Members.Member> members, String target, Class<T> type) {
+        Map<String, CompletableFuture<Optional<T>>> responses = new TreeMap<>();
         members.stream()
                 .filter(member -> !member.node().equals(applications.instances().node()))
                 .forEach(member -> responses.put(
                         member.node(),
-                        CompletableFuture.supplyAsync(() -> ask(member, selection), Thread::startVirtualThread)));
+                        CompletableFuture.supplyAsync(() -> ask(member, target, type), Thread::startVirtualThread)));
         return responses;
     }
 
     /** Empty if the member does not respond, or is too old to know the request. */
-    private Optional<List<Sighting>> ask(Members.Member member, Selection selection) {
-        String url = peers.url(member.url()) + INTERNAL_PATH + selection.application() + "?limit=" + selection.limit()
-                + "&after=" + URLEncoder.encode(selection.after(), StandardCharsets.UTF_8)
-                + (selection.profiles().isEmpty() ? "" : "&profiles=" + String.join(",", selection.profiles()));
+    private <T> Optional<T> ask(Members.Member member, String target, Class<T> type) {
         try {
-            var request = HttpRequest.newBuilder(URI.create(url))
+            var request = HttpRequest.newBuilder(URI.create(peers.url(member.url()) + target))
                     .header(InternalAnswers.SECRET_HEADER, internal.secret())
                     .build();
             var response =
                     WholeAnswer.within(PEER_TIMEOUT, client.get(), request, HttpResponse.BodyHandlers.ofByteArray());
-            return response.statusCode() == 200
-                    ? Optional.of(List.of(JSON.readValue(response.body(), Sighting[].class)))
-                    : Optional.empty();
+            return response.statusCode() == 200 ? Optional.of(JSON.readValue(response.body(), type)) : Optional.empty();
         } catch (IOException | IllegalArgumentException unreachable) {
             return Optional.empty();
         } catch (InterruptedException interrupted) {

@@ -188,7 +188,7 @@ public final class ConfigRolloutResource implements Resource {
 
     // -- reading --------------------------------------------------------------------------------------------------
 
-    private static boolean mayRead(Caller caller, Rollout rollout) {
+    static boolean mayRead(Caller caller, Rollout rollout) {
         return rollout.paths().stream().allMatch(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
     }
 

@@ -4,8 +4,11 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.rollout.ConfigClient;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +28,9 @@ public final class InstanceRegistry {
     private static final int INSTANCE_BYTES = 160;
 
     private static final int STRING_BYTES = 48;
+
+    /** About 25,000 instances. */
+    private static final long CENSUS_BYTES_MAX = 10 << 20;
 
     private record Instance(List<String> applications, List<String> profiles, ConfigClient client) {
         int heapBytes() {
@@ -75,6 +81,13 @@ public final class InstanceRegistry {
                     && instance.profiles().containsAll(profiles);
         }
     }
+
+    /**
+     * The instances of all applications that are connected to one node, or were a moment ago.
+     *
+     * @param truncated whether instances were left out to limit the size
+     */
+    record Census(Map<String, List<Sighting>> byApplication, boolean truncated) {}
 
     private final String node;
     private final LongSupplier nanos;
@@ -128,6 +141,32 @@ public final class InstanceRegistry {
         // The second pass over the open requests finds instances that renewed their poll in the meantime.
         return selection.page(Stream.of(present(selection), absent(selection), present(selection))
                 .flatMap(Function.identity()));
+    }
+
+    Census census() {
+        Map<Instance, Long> absentMillis = new HashMap<>();
+        open.forEach(visit -> absentMillis.put(visit.instance, 0L));
+        absentSinceNanos
+                .asMap()
+                .forEach((instance, since) ->
+                        absentMillis.putIfAbsent(instance, TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - since)));
+        open.forEach(visit -> absentMillis.put(visit.instance, 0L)); // a second pass, as in sightings
+        absentMillis.values().removeIf(millis -> millis >= InstanceStates.GONE_AFTER_MILLIS);
+
+        Map<String, List<Sighting>> byApplication = new HashMap<>();
+        long bytes = 0;
+        for (Map.Entry<Instance, Long> entry : absentMillis.entrySet()) {
+            Instance instance = entry.getKey();
+            bytes += (long) instance.heapBytes() * instance.applications().size();
+            if (bytes > CENSUS_BYTES_MAX) {
+                return new Census(byApplication, true);
+            }
+            Sighting sighting = sighting(instance, entry.getValue());
+            instance.applications().forEach(application -> byApplication
+                    .computeIfAbsent(application, absent -> new ArrayList<>())
+                    .add(sighting));
+        }
+        return new Census(byApplication, false);
     }
 
     private Stream<Sighting> present(Selection selection) {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,7 @@ import java.util.Set;
 /** Works out the states of an application's instances from their reports, at one revision. One request uses an object of this class. */
 final class InstanceStates {
     /** Long enough for an instance to renew its poll, or to move to another node. */
-    private static final long GONE_AFTER_MILLIS = 10_000;
+    static final long GONE_AFTER_MILLIS = 10_000;
 
     enum State {
         CURRENT,
@@ -48,8 +49,16 @@ final class InstanceStates {
      *
      * @param rolledOut the paths whose versions depend on the client
      * @param lastWrite the newest revision among the other paths
+     * @param lastChange the newest revision among all entries and their roll-outs' trails
+     * @param size the number of those entries and trails
      */
-    private record Layer(Bytes prefix, Set<PathTrail.Passage> rollouts, Set<Key> rolledOut, long lastWrite) {}
+    private record Layer(
+            Bytes prefix,
+            Set<PathTrail.Passage> rollouts,
+            Set<Key> rolledOut,
+            long lastWrite,
+            long lastChange,
+            long size) {}
 
     private final ApiRequest request;
     private final OpenRead read;
@@ -115,15 +124,26 @@ final class InstanceStates {
     private Layer readLayer(Bytes prefix) {
         KeyRange range = KeyRange.prefix(prefix);
         Set<Key> rolledOut = new HashSet<>();
-        read.scan(Keyspace.CONFIG_TRAIL, range, false, (path, trail) -> rolledOut.add(path));
+        var revisions = new LongSummaryStatistics();
+        read.scan(Keyspace.CONFIG_TRAIL, range, false, (path, trail) -> {
+            revisions.accept(trail.modRevision());
+            return rolledOut.add(path);
+        });
         long[] lastWrite = {0};
         read.scan(Keyspace.CONFIG, range, false, (path, entry) -> {
+            revisions.accept(entry.modRevision());
             if (!rolledOut.contains(path)) {
                 lastWrite[0] = Math.max(lastWrite[0], entry.modRevision());
             }
             return true;
         });
-        return new Layer(prefix, Rollouts.passages(read.view(), range, read.revision()), rolledOut, lastWrite[0]);
+        return new Layer(
+                prefix,
+                Rollouts.passages(read.view(), range, read.revision()),
+                rolledOut,
+                lastWrite[0],
+                revisions.getMax(),
+                revisions.getCount());
     }
 
     private Map<Bytes, ConfigAck> acksOf(ConfigClient client, List<Layer> layers) {
@@ -143,6 +163,10 @@ final class InstanceStates {
     /** Compares contents while the history has them, because writing the same value again changes nothing for an instance. */
     private boolean hasChanged(ClientMap seen, Layer layer, long since) {
         long compacted = ClusterState.compactionRevision(read.view());
+        // Most layers are untouched: nothing in them is newer than the report, and nothing was deleted.
+        if (layer.lastChange() <= since && layer.size() == sizeAt(layer, Math.max(since, compacted))) {
+            return false;
+        }
         if (!digest(seen, layer, Math.max(since, compacted)).equals(digest(seen, layer, read.revision()))) {
             return true;
         }
@@ -151,6 +175,12 @@ final class InstanceStates {
                         || layer.rolledOut().stream()
                                 .flatMap(path -> seen.at(Keyspace.CONFIG, path, read.revision()).stream())
                                 .anyMatch(version -> version.modRevision() > since));
+    }
+
+    private long sizeAt(Layer layer, long revision) {
+        KeyRange range = KeyRange.prefix(layer.prefix());
+        return read.view().count(Keyspace.CONFIG, range, revision)
+                + read.view().count(Keyspace.CONFIG_TRAIL, range, revision);
     }
 
     private String digest(ClientMap seen, Layer layer, long revision) {

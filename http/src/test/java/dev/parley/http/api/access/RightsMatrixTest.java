@@ -145,6 +145,10 @@ final class RightsMatrixTest {
         List<String> wrong = new ArrayList<>();
         List<String> before = withoutRevision();
         for (Row row : RightsMatrix.rows(TABLE)) {
+            if (name(row).equals("GET /v1/config-instances")) {
+                // An instance is counted only for a few seconds after its request.
+                matrix.done("app_inside", "GET /v1/config-apps/app?client=a");
+            }
             long revision = revision();
             compare(row, "app_outside", wrong);
             String expected = row.expected("app_outside");

@@ -58,6 +58,19 @@ final class ConfigInstanceResourceTest {
         assertEquals(
                 0, server.get(INSTANCES + "?profiles=dev").json().get("items").size());
         assertEquals(403, server.get("/internal" + INSTANCES).status());
+        assertEquals(403, server.get("/internal/v1/config-instances").status());
+        assertEquals(
+                "[{\"application\":\"orders\",\"current\":1,\"behind\":1,\"canary\":1,\"rejected\":1}]",
+                server.get("/v1/config-instances").json().get("items").toString());
+    }
+
+    @Test
+    void aDeletionAloneLeavesAnInstanceBehind() {
+        server.put("/v1/config/orders/prod/old", "1");
+        server.put("/v1/config/orders/prod/pool", "1");
+        readAndReport("a", "b", "applied");
+        server.delete("/v1/config/orders/prod/old");
+        assertEquals(List.of("behind"), server.get(INSTANCES).json().findValuesAsText("state"));
     }
 
     @Test

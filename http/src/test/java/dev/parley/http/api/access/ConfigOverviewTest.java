@@ -1,0 +1,93 @@
+package dev.parley.http.api.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.api.config.PipelineWrites;
+import dev.parley.http.server.HttpReply;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The requests behind the console's pages for services, as a developer who may read only a part of the configuration. */
+class ConfigOverviewTest {
+    private static final String STAGING = "GET /v1/config-overview/orders?profiles=staging";
+
+    private final EnforcedServer enforced = new EnforcedServer();
+    private final String developer =
+            enforced.user("dora", "read config orders/staging/*", "read config orders/_base/*");
+
+    @AfterEach
+    void stop() {
+        enforced.close();
+    }
+
+    @Test
+    void unreadableLayersAndTheirInstancesAreLeftOut() {
+        for (String path : List.of(
+                "application/_base/a", "orders/_base/b", "orders/staging/c", "orders/prod/d", "billing/staging/e")) {
+            enforced.done("PUT /v1/config/" + path + " 1");
+        }
+        assertEquals(
+                List.of("_base", "staging"), read("GET /v1/config-overview").findValuesAsText("profile"));
+        assertEquals(List.of("b", "c"), read(STAGING).findValuesAsText("name"));
+        assertEquals(
+                "[\"application/_base/\"]", read(STAGING).get("hidden_layers").toString());
+        assertEquals(List.of("b", "c"), read(STAGING + ",prod").findValuesAsText("name"));
+        assertEquals(
+                403,
+                enforced.send("GET /v1/config-overview/orders?profiles=prod", developer)
+                        .status());
+
+        for (String instance : List.of("orders?profiles=prod", "billing?profiles=staging", "orders?profiles=staging")) {
+            enforced.done("GET /v1/config-apps/" + instance + "&client=web-1");
+        }
+        assertEquals(List.of("1"), read("GET /v1/config-instances").findValuesAsText("current"));
+    }
+
+    @Test
+    void restrictionsAreShownEvenIfTheyCoverMoreThanTheCallerMayRead() {
+        enforced.done("PUT /v1/config/orders/_base/a 1");
+        enforced.done("PUT /v1/config/orders/staging/a 1");
+        enforced.done("PUT /v1/config-protections?profiles=prod {}");
+        enforced.done("PUT /v1/config-freezes?prefix=orders/s");
+        JsonNode layers = read("GET /v1/config-overview?application=orders");
+        assertEquals(List.of("true", "false"), layers.findValuesAsText("protected"));
+        assertEquals(List.of("false", "true"), layers.findValuesAsText("frozen"));
+    }
+
+    @Test
+    void aStoppedRolloutIsShownUntilItsLayerChanges() {
+        String id = enforced.done("""
+                POST /v1/config-rollouts {"changes":[{"path":"orders/staging/a","value":2}],"stages":[{"percent":100,"for":"1h"}]}""").get("id").asText();
+        assertEquals(List.of("running"), read("GET /v1/config-overview").findValuesAsText("state"));
+        enforced.done("""
+                POST /v1/config-trials {"rollout":%s,"client":"web-1","session":"s","status":"rejected"}""".formatted(id));
+        assertEquals(List.of("stopped"), read("GET /v1/config-overview").findValuesAsText("state"));
+        enforced.done("PUT /v1/config/orders/staging/a 3");
+        assertEquals(List.of(), read("GET /v1/config-overview").findValuesAsText("state"));
+    }
+
+    @Test
+    void aPipelinesWriteIsFoundAfterItWasOverwrittenAndCompacted() {
+        enforced.done("PUT /v1/config/orders/staging/a 1");
+        assertFalse(read(STAGING).has("pipeline"));
+        enforced.done("PUT /v1/config/orders/staging/a?comment=" + PipelineWrites.COMMENT.replace(" ", "%20") + " 2");
+        assertEquals("ann", read(STAGING).at("/pipeline/author").asText());
+
+        long deployed = enforced.send(
+                        "PUT /v1/config/orders/staging/a?comment=merged 3", enforced.user("pipeline", "write config *"))
+                .revision();
+        enforced.done("PUT /v1/config/orders/staging/a 4");
+        assertEquals(deployed, read(STAGING).at("/pipeline/revision").asLong());
+        enforced.done("POST /v1/compact {\"revision\":" + read(STAGING).get("revision") + "}");
+        assertEquals(deployed, read(STAGING).at("/pipeline/revision").asLong());
+    }
+
+    private JsonNode read(String request) {
+        HttpReply reply = enforced.send(request, developer);
+        assertEquals(200, reply.status(), reply::body);
+        return reply.json();
+    }
+}
