@@ -24,6 +24,7 @@ const readsSome = (...kinds) => () => kinds.some((kind) => maySome('read', kind)
 
 /** The menu has the pages that the user is allowed to open, and the console starts at the first of them. */
 const PAGES = [
+  { name: 'services', title: 'Services', letter: 's', isAllowed: readsSome('config') },
   { name: 'config', title: 'Configuration', letter: 'c', isAllowed: readsSome('config') },
   { name: 'overview', title: 'Overview', letter: 'o', isAllowed: readsSome('cluster') },
   { name: 'keys', title: 'Keys', letter: 'k', isAllowed: readsSome('key') },

@@ -2,6 +2,8 @@
 import { h } from './dom.js';
 
 const PATHS = {
+  services: 'M8 2l5.5 3v6L8 14l-5.5-3V5zM2.5 5 8 8l5.5-3M8 8v6',
+  frozen: 'M8 2v12M2.8 5l10.4 6M2.8 11l10.4-6M6.5 3 8 4.5 9.5 3M6.5 13 8 11.5 9.5 13',
   overview: 'M2.5 12.5a6 6 0 1 1 11 0M8 9.5l2.5-3',
   keys: 'M3 3h4v4H3zM9.5 4h4M9.5 6.5h2.5M3 9.5h4v4H3zM9.5 10.5h4M9.5 13h2.5',
   config: 'M2.5 4.5h6M11.5 4.5h2M2.5 11.5h2M7.5 11.5h6M10 3v3M6 10v3',

@@ -1,22 +1,25 @@
-// The configuration: its applications, values, reviews, roll-outs and schemas, and what differs between two places or times.
+// The whole configuration: its values by path, and its reviews, roll-outs and schemas.
 import { fill, h } from '../lib/dom.js';
 import { choice, heading } from '../lib/parts.js';
-import { applications } from './config/apps.js';
-import { comparison } from './config/compare.js';
 import { freezeNotices } from './config/protection.js';
 import { reviews } from './config/reviews.js';
 import { rollouts } from './config/rollouts.js';
 import { schemas } from './config/schemas.js';
 import { values } from './config/values.js';
+import { replacementOf } from './services/links.js';
 
-const VIEWS = { '': applications, values, reviews, rollouts, schemas, compare: comparison };
+const VIEWS = { values, reviews, rollouts, schemas };
 
-/** An address that names a path, a prefix or a search needs no view: it leads to the values. */
-const viewOf = (params) => params.get('view') ?? (['path', 'prefix', 'find'].some((name) => params.has(name)) ? 'values' : '');
+const viewOf = (params) => params.get('view') ?? 'values';
 
 export function open({ root, params, signal, go }) {
+  const replacement = replacementOf(params);
+  if (replacement) {
+    location.replace(replacement);
+    return null;
+  }
   const place = h('div.view');
-  const ways = choice('Show', [['', 'Applications'], ['values', 'Values'], ['reviews', 'Reviews'], ['rollouts', 'Roll-outs'], ['schemas', 'Schemas'], ['compare', 'Compare']], viewOf(params),
+  const ways = choice('Show', [['values', 'Values'], ['reviews', 'Reviews'], ['rollouts', 'Roll-outs'], ['schemas', 'Schemas']], viewOf(params),
     (view) => go({ ...Object.fromEntries([...params.keys()].map((name) => [name, null])), view }));
   const actions = h('span.actions');
   const head = heading('Configuration', actions);

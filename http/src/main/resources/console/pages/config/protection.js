@@ -15,15 +15,16 @@ export function authorization({ approved_by: approvers, review, emergency, emerg
     emergency && h('div.soft', `Emergency${declarer ? ` declared by ${declarer}` : ''}: ${emergency}`)];
 }
 
-/** An element that keeps showing a notice for each freeze. */
-export function freezeNotices(signal) {
+/** An element that keeps showing a notice for each freeze that can cover a path with the prefix `within`. */
+export function freezeNotices(signal, within = '') {
   const node = h('div.parts.freezes', { role: 'status' });
   let drawn = '[]';
   repeat(5000, signal, async () => {
     const answer = await get('/v1/config-freezes', {}, signal).catch(() => null);
     if (!answer || JSON.stringify(answer.items) === drawn) return;
     drawn = JSON.stringify(answer.items);
-    fill(node, answer.items.map((freeze) => h('p.notice.warn', h('span', h('strong', `${scopeText(freeze)} is frozen`),
+    const relevant = answer.items.filter(({ prefix = '' }) => prefix.startsWith(within) || within.startsWith(prefix));
+    fill(node, relevant.map((freeze) => h('p.notice.warn', h('span', h('strong', `${scopeText(freeze)} is frozen`),
       freeze.comment && `: ${freeze.comment}`, ` (since ${moment(freeze.at)}${freeze.author ? `, by ${freeze.author}` : ''})`))));
   });
   return node;

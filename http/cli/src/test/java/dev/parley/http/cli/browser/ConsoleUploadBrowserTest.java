@@ -205,7 +205,7 @@ final class ConsoleUploadBrowserTest {
         server.node().useNewestFormat();
         chromium = new Chromium();
         page = chromium.open();
-        page.navigate(url() + "/console/config?view=compare");
+        page.navigate(url() + "/console/config?view=schemas");
     }
 
     @AfterAll

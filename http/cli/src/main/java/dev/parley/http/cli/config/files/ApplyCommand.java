@@ -2,6 +2,7 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.api.config.PipelineWrites;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FreeText;
@@ -31,7 +32,7 @@ public final class ApplyCommand extends FilesCommand {
             converter = FreeText.class,
             paramLabel = "<text>",
             description = "Record this reason in the history. Default: \"${DEFAULT-VALUE}\".")
-    String comment = "Applied from files";
+    String comment = PipelineWrites.COMMENT;
 
     @Override
     public void run() {

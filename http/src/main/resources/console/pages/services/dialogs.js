@@ -1,0 +1,11 @@
+// The dialogs that change a service. Each is loaded when it is first used, so that the pages open sooner.
+import { tell } from '../../lib/parts.js';
+
+const dialog = (file, name) => (options) => import(`../changes/${file}`).then((module) => module[name](options), tell);
+
+export const deleteValue = dialog('value.js', 'deleteValue');
+export const editValue = dialog('value.js', 'editValue');
+export const newLayer = dialog('layer.js', 'newLayer');
+export const promote = dialog('promote.js', 'promote');
+export const undoRelease = dialog('undo.js', 'undoRelease');
+export const upload = dialog('upload.js', 'upload');

@@ -1,0 +1,76 @@
+// What the list of services and the parts of a service's page share.
+import { fill, h, repeat } from '../../lib/dom.js';
+import { ago, moment } from '../../lib/format.js';
+import { icon } from '../../lib/icons.js';
+import { valueCell } from '../config/cells.js';
+import { nameOf } from '../config/files/paths.js';
+import { BASE, SHARED } from '../config/stored.js';
+
+/** The colours of the states of roll-outs and reviews. */
+export const STATE_KIND = {
+  running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad',
+  open: 'accent', submitted: 'accent', outdated: 'warn', applied: 'good', rejected: 'bad',
+};
+
+/** The usual order in which a change passes through environments. Other names come last. */
+const PROMOTION_ORDER = [/^_base$/, /^(default|local)/i, /^dev/i, /^(test|qa|int)/i, /^(stag|uat|pre)/i, /^(prod|prd|live)/i, /^/];
+const rankOf = (profile) => PROMOTION_ORDER.findIndex((pattern) => pattern.test(profile));
+export const inPromotionOrder = (a, b) => rankOf(a.profile) - rankOf(b.profile) || a.profile.localeCompare(b.profile);
+
+export const environmentName = (profile) => (profile === BASE ? 'Base' : profile);
+
+/** Names the layer of a path on the page of one service: "prod", "base" or "shared prod". */
+export function layerName(path, app) {
+  const [owner, profile] = path.split('/');
+  const name = profile === BASE ? 'base' : profile;
+  return owner === app ? name : `${owner === SHARED ? 'shared' : owner} ${name}`;
+}
+
+export const when = (time) => h('time', { datetime: time, title: moment(time) }, ago(time));
+
+export const searchField = (label, value, oninput) => h('input', { type: 'search', placeholder: label, 'aria-label': label, value: value ?? '', oninput });
+
+/** @param change { path, before, after, deletes }; `before` is undefined if there was no value, or if it is not known */
+export function changeLine({ path, before, after, deletes }, app) {
+  const rest = path.split('/').slice(2).join('/');
+  return h('li', rest && h('span.badge', layerName(path, app)), h('code', rest ? nameOf(rest) : path),
+    before !== undefined && h('del', valueCell(before)),
+    deletes ? h('span.bad-text', 'deleted') : after !== undefined && [h('span.soft', '→'), valueCell(after)]);
+}
+
+export function restrictionBadges(layer) {
+  return [layer.protected && h('span.badge.accent', icon('proof'), 'protected'), layer.frozen && h('span.badge.warn', icon('frozen'), 'frozen')];
+}
+
+export function missingInstancesNotice({ unreachable, truncated }) {
+  return [
+    unreachable.length > 0 && h('p.notice.warn', `${unreachable.length > 1 ? 'Nodes' : 'Node'} ${unreachable.join(', ')} did not respond, so some instances may be missing.`),
+    truncated && h('p.notice.warn', 'There are too many instances to include them all.')];
+}
+
+/**
+ * Keeps data up to date. After a failure the last data stays on the page, and `notice` says so.
+ * @param load resolves to JSON-compatible data. @param draw gets the data whenever it has changed, and once a minute for relative times
+ * @returns { notice, reload() }
+ */
+export function poll({ what, millis, signal, load, draw }) {
+  const notice = h('div.notices', { role: 'alert' });
+  let drawn = null;
+  let started = 0;
+  async function reload() {
+    const turn = ++started;
+    try {
+      const data = await load();
+      if (turn !== started || signal.aborted) return;
+      fill(notice);
+      const text = JSON.stringify([data, new Date().getMinutes()]);
+      if (text === drawn || document.querySelector('.menu:popover-open')) return;
+      draw(data);
+      drawn = text;
+    } catch (problem) {
+      if (turn === started && !signal.aborted) fill(notice, h('p.notice.bad', `The ${what} could not be ${drawn ? 'refreshed' : 'loaded'}. ${problem.message}`));
+    }
+  }
+  repeat(millis, signal, reload);
+  return { notice, reload };
+}
