@@ -332,7 +332,11 @@ final class ProcessResourceTest {
     void aMoveNeedsAnotherNode() {
         singleton("stuck", "");
         assertProblem(409, "process-immovable", server.post("/v1/processes/stuck:migrate", ""));
-        assertProblem(409, "process-immovable", server.post("/v1/processes/stuck:migrate", "{\"node\":\"n9\"}"));
+        HttpReply unknownNode = server.post("/v1/processes/stuck:migrate", "{\"node\":\"n9\"}");
+        assertProblem(409, "process-immovable", unknownNode);
+        assertEquals(
+                "Process stuck cannot be moved: node n9 is not running or lacks the required labels.",
+                unknownNode.json().path("detail").asText());
         assertProblem(400, "malformed-field", server.post("/v1/processes/stuck:migrate", "{\"node\":\"\"}"));
         assertProblem(400, "unknown-field", server.post("/v1/processes/stuck:stop", "{\"node\":\"n1\"}"));
     }
