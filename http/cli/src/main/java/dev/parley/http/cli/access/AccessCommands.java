@@ -170,6 +170,7 @@ public final class AccessCommands {
         @Parameters(
                 index = "1..*",
                 arity = "2..3",
+                hideParamSyntax = true,
                 paramLabel = "<permission>",
                 description =
                         "The permission to check, as a verb, a resource kind and a name, such as: write key orders/7")

@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
 /** {@code parley app new}: a role, a user and a token for an application. */
 @Command(
         name = "new",
-        description = "Creates a user and a role for an application. The user may access the keys and"
-                + " configuration with the prefix <name>/, and the locks, processes and other resources"
-                + " named <name> or <name>-*. With --profile, the user is named <name>.<profile>, and may"
-                + " only read the application's configuration and secrets for that profile.")
+        description = "Creates a user and a role for an application. The user may access the keys and configuration"
+                + " with the prefix <name>/, and the locks, processes and other resources named <name> or"
+                + " <name>-*. With --profile, the user may only read the application's configuration and secrets"
+                + " for that profile, and is named <name>.<profile>.")
 public final class NewAppCommand extends AccessCommands.Asking {
     @Parameters(paramLabel = "<name>", description = "The name of the application.")
     String name = "";

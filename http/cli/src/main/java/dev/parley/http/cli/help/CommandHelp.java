@@ -107,14 +107,17 @@ public final class CommandHelp {
         List<OptionSpec> shown = command.options().stream()
                 .filter(option -> !option.hidden())
                 .filter(option -> !isLong || Arrays.stream(option.names()).anyMatch(name -> !name.contains(".")))
-                .map(CommandHelp::withMaskedPunctuation)
+                .map(CommandHelp::forLayout)
                 .toList();
         return translate(help.optionListExcludingGroups(shown), MASKS, PUNCTUATION);
     }
 
-    /** Picocli wraps lines after punctuation, even inside an address, so letters replace the punctuation during layout. */
-    private static OptionSpec withMaskedPunctuation(OptionSpec option) {
-        String description = String.join(" ", option.description());
+    /**
+     * Marks a required option, which the abbreviated synopsis does not show. Also masks punctuation with letters, because picocli
+     * would otherwise wrap lines inside addresses and file names.
+     */
+    private static OptionSpec forLayout(OptionSpec option) {
+        String description = String.join(" ", option.description()) + (option.required() ? " Required." : "");
         return option.toBuilder()
                 .description(translate(description, PUNCTUATION, MASKS))
                 .build();

@@ -30,7 +30,7 @@ public final class LockAcquisition {
             converter = OneLine.class,
             paramLabel = "<duration>",
             description = "The lease's time to live, from 10s to 24h. If this machine fails, other clients wait up to"
-                    + " this long to take over. Default: 30s.")
+                    + " this long to take over. Default: 30s")
     private @Nullable String ttl;
 
     @Option(

@@ -48,12 +48,15 @@ final class SettingFlags {
                 names.addFirst(SHORT.get(setting));
             }
             String fallback = defaults.getOrDefault(setting, setting.fallback());
+            // "Default:" is followed by a literal value, which takes the place of a default that is described in words.
+            String description = fallback.isEmpty()
+                    ? setting.doc().replace(" Default: ", " Defaults to ")
+                    : setting.doc().replaceFirst(" Default: .*", "") + " Default: " + fallback;
             spec.addOption(OptionSpec.builder(names.toArray(String[]::new))
                     .paramLabel("<" + setting.unit().replaceFirst("^an? ", "").replace(' ', '-') + ">")
                     .type(String.class)
                     .setter(set(value -> given.put(setting, value)))
-                    .description(setting.doc().replace("%", "%%")
-                            + (fallback.isEmpty() ? "" : " Default: " + fallback + "."))
+                    .description(description.replace("%", "%%"))
                     .build());
         }
     }

@@ -40,8 +40,8 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
             split = ",",
             converter = OneLine.class,
             paramLabel = "<profile>",
-            description = "The active profiles, separated by commas. Later profiles override earlier ones. Default:"
-                    + " the profile named \"default\".")
+            description =
+                    "The active profiles, separated by commas. Later profiles override earlier ones. Default: default")
     @Nullable
     List<String> profiles;
 

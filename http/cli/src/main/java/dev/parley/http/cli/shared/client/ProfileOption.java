@@ -12,7 +12,7 @@ public final class ProfileOption {
             converter = OneLine.class,
             split = ",",
             paramLabel = "<profile>",
-            description = "The active profiles, separated by commas. Later ones win.")
+            description = "The active profiles, separated by commas. Later profiles override earlier ones.")
     List<String> profiles = new ArrayList<>();
 
     public List<String> profiles() {
