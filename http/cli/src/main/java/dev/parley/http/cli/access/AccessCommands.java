@@ -44,7 +44,7 @@ public final class AccessCommands {
     }
 
     /** What these commands have in common. */
-    abstract static class Asking extends AskingCommand {
+    public abstract static class Asking extends AskingCommand {
         /** Headers that prove who asks, beside those of the access file. */
         Map<String, String> proof() {
             return JSON;
@@ -55,12 +55,12 @@ public final class AccessCommands {
             return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), proof());
         }
 
-        final NodeAnswer putUser(String name, List<String> roles) {
+        protected final NodeAnswer putUser(String name, List<String> roles) {
             return putUser(name, roles, Endpoint.JSON.createObjectNode());
         }
 
         /** @param binding the user's issuer and claims; a command that only changes those keeps the user's roles */
-        final NodeAnswer putUser(String name, List<String> roles, ObjectNode binding) {
+        protected final NodeAnswer putUser(String name, List<String> roles, ObjectNode binding) {
             ObjectNode body = binding.deepCopy();
             if (!roles.isEmpty() || binding.isEmpty()) {
                 roles.forEach(body.putArray("roles")::add);
@@ -68,14 +68,14 @@ public final class AccessCommands {
             return put("/v1/access/users/" + Endpoint.encodeName(name), body);
         }
 
-        final NodeAnswer putRole(String name, List<String> permissions) {
+        protected final NodeAnswer putRole(String name, List<String> permissions) {
             ObjectNode body = Endpoint.JSON.createObjectNode();
             permissions.forEach(body.putArray("permissions")::add);
             return put("/v1/access/roles/" + Endpoint.encodeName(name), body);
         }
 
         /** Makes a token and writes it where only its owner can read it. @param user empty: whoever asks */
-        final NodeAnswer makeToken(String user, String ttl, Path out) {
+        protected final NodeAnswer makeToken(String user, String ttl, Path out) {
             ObjectNode body = Endpoint.JSON.createObjectNode();
             if (!user.isEmpty()) {
                 body.put("user", user);
@@ -91,7 +91,7 @@ public final class AccessCommands {
         }
 
         /** What programs are told, and people. */
-        final void tell(String name, String value, String sentence) {
+        protected final void tell(String name, String value, String sentence) {
             print(Endpoint.JSON.createObjectNode().put(name, value), sentence);
         }
     }

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that match JWTs to a user. */
-final class ClaimOptions {
+public final class ClaimOptions {
     @Option(
             names = "--issuer",
             converter = OneLine.class,
             paramLabel = "<issuer>",
             description = "Let JWTs from this issuer authenticate as the user. Requires --claim.")
     @Nullable
-    String issuer;
+    public String issuer;
 
     @Option(
             names = "--claim",
@@ -29,7 +29,7 @@ final class ClaimOptions {
     List<String> claims = new ArrayList<>();
 
     /** The fields of the user that these options set; none if they were not given. */
-    ObjectNode fields() {
+    public ObjectNode fields() {
         ObjectNode fields = Endpoint.JSON.createObjectNode();
         if (issuer == null && claims.isEmpty()) {
             return fields;
@@ -53,7 +53,7 @@ final class ClaimOptions {
         return fields;
     }
 
-    void warnOfWildcards(Terminal terminal) {
+    public void warnOfWildcards(Terminal terminal) {
         claims.stream().filter(claim -> claim.contains("*")).forEach(claim -> terminal.err()
                 .println("warning: claims are compared exactly, so * is not a wildcard in " + claim));
     }

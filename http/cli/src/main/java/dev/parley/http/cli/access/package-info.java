@@ -1,5 +1,5 @@
 /**
- * The commands for access control: {@code login}, {@code logout}, {@code access}, {@code admin}, {@code app}, {@code user},
+ * The commands for access control: {@code login}, {@code logout}, {@code access}, {@code admin}, {@code user},
  * {@code role}, {@code token} and {@code issuer}.
  */
 @NullMarked

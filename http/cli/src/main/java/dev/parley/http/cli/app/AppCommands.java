@@ -1,6 +1,5 @@
 package dev.parley.http.cli.app;
 
-import dev.parley.http.cli.access.NewAppCommand;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import picocli.CommandLine;
 

@@ -1,4 +1,4 @@
-package dev.parley.http.cli.access;
+package dev.parley.http.cli.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,8 +1,11 @@
-package dev.parley.http.cli.access;
+package dev.parley.http.cli.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.cli.access.AccessCommands;
+import dev.parley.http.cli.access.ApplicationRole;
+import dev.parley.http.cli.access.ClaimOptions;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.ProfileOption;
