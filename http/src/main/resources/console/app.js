@@ -34,7 +34,7 @@ const PAGES = [
   { name: 'messages', title: 'Messages', letter: 'm', isAllowed: readsSome('chat', 'channel', 'group', 'hook') },
   { name: 'proof', title: 'Proof', letter: 'r', isAllowed: readsSome('cluster', 'ledger') },
   { name: 'quotas', title: 'Quotas', letter: 'q', isAllowed: readsSome('key') },
-  { name: 'access', title: 'Access', letter: 'a', isAllowed: () => mayAll('read', 'access'), hasOwnTokens: true },
+  { name: 'access', title: 'Access', letter: 'a', isAllowed: () => mayAll('read', 'access') },
   { name: 'audit', title: 'Audit log', letter: 'u', isAllowed: () => mayAll('read', 'access') && mayAll('read', 'cluster') },
 ];
 const allowedPages = () => PAGES.filter((page) => page.isAllowed());
@@ -86,7 +86,8 @@ async function show() {
   fill(main, root);
   try {
     if (!page) throw Object.assign(new Error(`The console has no page named ${name}.`), { title: 'Not found' });
-    if (!page.isAllowed() && !(page.hasOwnTokens && userName())) {
+    // Every user manages their own tokens on the page Access, to which the user's menu leads.
+    if (!page.isAllowed() && !(name === 'access' && userName())) {
       fill(root, heading(page.title), noAccess());
       return;
     }

@@ -7,7 +7,7 @@ const TOKEN = 'parley.token';
 /** What went wrong, as the node said it (RFC 9457) or as the browser did. `outcome` is that of a write: not-applied or unknown. */
 export class Problem extends Error {
   constructor({ status = 0, type = '', title = 'Something went wrong', detail = '', outcome = '', ...more }) {
-    super(status === 403 && more.missing ? `You need the permission “${more.missing}” for this. An administrator can grant it.` : detail || title);
+    super(detail || title);
     Object.assign(this, { status, type: type.replace('urn:parley:problem:', ''), title, detail, outcome, more });
   }
 

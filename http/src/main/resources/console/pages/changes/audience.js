@@ -1,12 +1,10 @@
 // The instances that read a change, and how many of them the stages of a roll-out reach.
-import { at, get } from '../../lib/api.js';
 import { count, number } from '../../lib/format.js';
-import { mayAll } from '../../lib/permissions.js';
 import { BASE, layerAt, layerOf, SHARED } from '../config/stored.js';
+import { readInstances } from '../services/fleet.js';
 
 /** Each request makes the node ask all other nodes, and a shared layer can have hundreds of services. */
-const REQUESTS_MAX = 60;
-const PAGE = 1000;
+const SERVICES_MAX = 50;
 
 export const labelsOf = (text = '') => text.split(',').map((label) => label.trim()).filter(Boolean);
 
@@ -15,23 +13,15 @@ export async function readAudience(changes, effect) {
   const places = changes.map(({ path }) => layerAt(path));
   const layers = new Set(places.map((place) => place?.prefix));
   const readers = [...places.filter((place) => place && place.app !== SHARED), ...(effect?.affected ?? []).map(({ application, profile }) => ({ app: application, profile }))];
-  const queries = new Map(readers.map(({ app, profile }) => (mayAll('read', 'config', `${app}/`) ? [`${app}/`, { app }] : [layerOf(app, profile), { app, profiles: profile }])));
-  const instances = new Map();
-  let isComplete = places.every(Boolean) && effect?.omitted === 0;
-  let requests = 0;
-
-  async function read({ app, profiles }, after) {
-    const page = ++requests <= REQUESTS_MAX && await get(at('/v1/config-instances', app), { profiles, after, limit: PAGE }).catch(() => null);
-    if (!page || page.unreachable.length) isComplete = false;
-    if (!page) return;
-    page.items
-      .filter((item) => [BASE, ...item.profiles.split(',')].some((profile) => layers.has(layerOf(app, profile)) || layers.has(layerOf(SHARED, profile))))
-      .forEach(({ client, labels, state, profiles: all }) => instances.set(`${app}/${all}/${client}`, { labels: labelsOf(labels), isConnected: state !== 'gone' }));
-    if (page.more) await read({ app, profiles }, page.next);
-  }
-
-  await Promise.all([...queries].filter(([prefix]) => mayAll('read', 'config', prefix)).map(([, query]) => read(query)));
-  return { instances: [...instances.values()], isComplete };
+  const services = [...Map.groupBy(readers, ({ app }) => app)];
+  let isComplete = places.every(Boolean) && effect?.omitted === 0 && services.length <= SERVICES_MAX;
+  const lists = await Promise.all(services.slice(0, SERVICES_MAX).map(async ([app, environments]) => {
+    const fleet = await readInstances(app, [...new Set(environments.map(({ profile }) => profile))]).catch(() => null);
+    if (!fleet || fleet.truncated || fleet.unreachable.length) isComplete = false;
+    const isChanged = (profile) => layers.has(layerOf(app, profile)) || layers.has(layerOf(SHARED, profile));
+    return fleet?.items.filter(({ profiles }) => [BASE, ...profiles.split(',')].some(isChanged)) ?? [];
+  }));
+  return { instances: lists.flat().map(({ labels, state }) => ({ labels: labelsOf(labels), isConnected: state !== 'gone' })), isComplete };
 }
 
 /**

@@ -4,11 +4,13 @@ import { toJson } from '../../lib/json.js';
 import { ask, button, loading } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
 import { changesSecret, holdsPlaceholder, holdsSecret, isWithheld, looksSecret } from '../config/sealed.js';
-import { layerAt } from '../config/stored.js';
+import { layerAt, layersAt } from '../config/stored.js';
+import { lastPipelineWrite, pipelineSentence } from '../services/pipeline.js';
 import { deliveryForm } from './delivery.js';
 import { dryRunFailure, effectView, warningNotice } from './effect.js';
 import { dryRun, submit } from './release.js';
 
+const PIPELINE_CHECKS_MAX = 10;
 const OBSTACLES = {
   frozen: (place) => `${place} is frozen, so the change cannot be published until the freeze ends.`,
   'needs-review': (place) => `${place} is protected, so another user must approve the change.`,
@@ -30,7 +32,18 @@ function secretWarning({ path, before = null, after }) {
   return changesSecret(toJson(before), toJson(after)) ? `The secret in ${path} will be replaced.` : null;
 }
 
+/** An element that shows a warning if a pipeline writes the layer of one of these paths. */
+export function pipelineNotice(paths) {
+  const node = h('div', { role: 'status' });
+  Promise.all(layersAt(paths).slice(0, PIPELINE_CHECKS_MAX).map(async ({ app, profile, prefix }) => {
+    const write = await lastPipelineWrite(app, profile).catch(() => null);
+    return write && pipelineSentence(prefix, write);
+  })).then((sentences) => fill(node, warningNotice(sentences.filter(Boolean))));
+  return node;
+}
+
 function verdictOn(obstacles) {
+  if (!obstacles) return h('p.notice', 'The change is valid. The node runs an older version, and cannot tell whether you may publish it.');
   const denied = obstacles.find(({ type }) => type === 'permission-denied');
   if (denied) {
     const { path } = denied;
@@ -57,6 +70,7 @@ export function confirmChange({ title, app, changes, prefixes = [], revision, he
   const preview = h('div.plan');
   const verdict = h('div', { role: 'status' });
   const tick = h('input', { type: 'checkbox', onchange: check });
+  const refusals = [];
   const chosen = () => (tick.checked ? option.changes : changes);
 
   async function check() {
@@ -73,22 +87,25 @@ export function confirmChange({ title, app, changes, prefixes = [], revision, he
       return;
     }
     fill(verdict, verdictOn(obstacles));
-    form.setPlan({ changes: checked, effect, obstacles });
+    form.setPlan({ changes: checked, effect, obstacles: obstacles ?? refusals });
   }
 
   check();
   return ask({
     title, action: form.action, wide: true,
     body: [
-      warningNotice([...changes.map(secretWarning).filter(Boolean), ...warnings]),
-      preview, details, option && h('label.tick', tick, h('span', option.label)), verdict, form.node],
+      verdict, pipelineNotice(changes.map(({ path }) => path)), warningNotice([...changes.map(secretWarning).filter(Boolean), ...warnings]),
+      option && h('label.tick', tick, h('span', option.label)), preview, details, form.node],
     async act() {
       const { fields, ...options } = form.options();
       try {
         return await submit(chosen(), { ...options, fields: { ...fields, unchanged }, headers });
       } catch (problem) {
-        // A protection or a freeze may have begun since the dry run.
-        if (OBSTACLES[problem.type]) await check();
+        // A protection or a freeze may have begun since the dry run, and the dry run of an older node reports neither.
+        if (OBSTACLES[problem.type]) {
+          refusals.push(problem);
+          await check();
+        }
         throw explained(problem);
       }
     },

@@ -5,7 +5,9 @@ import { ask, button, field, tell, toast } from '../../lib/parts.js';
 import { hasRole, may, userName } from '../../lib/permissions.js';
 import { changesIn, changeTable, pathsText, stageText } from '../config/cells.js';
 import { sendProtected } from '../config/protection.js';
-import { dryRunFailure, effectView, warningNotice } from './effect.js';
+import { layerAt, SHARED } from '../config/stored.js';
+import { dryRunFailure, effectTables, effectView, warningNotice } from './effect.js';
+import { estimateEffect } from './estimate.js';
 import { dryRun } from './release.js';
 
 const REVIEWS = '/v1/config-reviews';
@@ -27,14 +29,22 @@ export function rolloutButtons(rollout, reload) {
     .map((command) => button(`${command}…`, () => control(rollout, command).catch(tell).then(() => reload()), { kind: command === 'Abort' ? 'danger' : '' }));
 }
 
+async function rolledOutValues(path) {
+  const changes = changesIn(await readText(path, { limit: 1 }), 'previous');
+  if (!changes) return null;
+  const affected = changes.every((change) => layerAt(change.path)) ? await estimateEffect(changes) : [];
+  return [affected.length ? effectTables(affected) : changeTable(changes),
+    changes.some((change) => layerAt(change.path)?.app === SHARED) && h('p.notice', 'Shared values affect every service that does not override them.')];
+}
+
 async function control(rollout, command) {
   const path = at(ROLLOUTS, rollout.id);
   // The values are only a reminder, so a failure to read them must not prevent an abort.
-  const changes = ['Finish', 'Abort'].includes(command) && await readText(path, { limit: 1 }).then((json) => changesIn(json, 'previous'), () => null);
+  const changes = ['Finish', 'Abort'].includes(command) && await rolledOutValues(path).catch(() => null);
   const comment = h('input', { maxlength: 1000 });
   const done = await ask({
     title: `${command} the roll-out of ${pathsText(rollout.paths)}?`, action: command, kind: command === 'Abort' ? 'danger' : 'primary', wide: Boolean(changes),
-    body: [h('p', CONSEQUENCES[command]), changes && h('div.plan', h('p.soft', command === 'Abort' ? 'These changes are reverted:' : 'These changes become final:'), changeTable(changes)), field('Comment', comment)],
+    body: [h('p', CONSEQUENCES[command]), changes && h('div.plan', h('p.soft', command === 'Abort' ? 'These changes are reverted, so the values under “Before” apply again:' : 'These changes become final:'), changes), field('Comment', comment)],
     act: () => sendProtected((override) => write('POST', `${path}:${command.toLowerCase()}`, {
       params: { comment: comment.value || null, ...override }, headers: { 'Parley-Author': 'console' },
     }), mayChange(rollout, 'manage')),
@@ -63,7 +73,7 @@ export function deliveryText({ stages, stop_when: thresholds, healthy }) {
 async function previewOf(changes) {
   if (!changes) return warningNotice(['To see the values, you need the permission “read config” on all paths of the review.']);
   try {
-    const { effect, obstacles } = await dryRun(changes);
+    const { effect, obstacles = [] } = await dryRun(changes);
     return [effectView(changes, effect), warningNotice(obstacles.filter(({ type }) => type === 'frozen').map(({ path }) => `${path} is frozen, so the last approval will fail until the freeze ends.`))];
   } catch (problem) {
     return [effectView(changes), dryRunFailure(problem)];

@@ -32,7 +32,7 @@ function leavesOf(entries) {
 }
 
 /**
- * The values from which a form starts. The confirmation does not rely on them, but shows the node's own merge.
+ * The values from which a form starts. Confirmations show the node's own merge wherever a dry run can provide it.
  * @param layers weakest first
  * @returns a Map from each setting to its leaves in the strongest layer, each with its `layer`. A list is one setting.
  */

@@ -42,18 +42,22 @@ function groupView(group) {
     differences > rows.length && h('p.soft', `Not shown: ${count(differences - rows.length, 'changed value')}.`));
 }
 
+export const effectTables = (affected) => folded(groupsOf(affected), GROUPS_SHOWN, (groups) => groups.map(groupView));
+
 function effectOnServices({ affected, unaffected, omitted }, layers, app) {
-  const changed = affected.filter(({ differences }) => differences > 0).sort((a, b) => (b.application === app) - (a.application === app));
-  const others = [...new Set(changed.map(({ application }) => application))].filter((name) => name !== app);
+  // Every service has the profile "default", but few run in it.
+  const rank = ({ application, profile }) => (application === app ? 0 : 2) + (profile === 'default' ? 1 : 0);
+  const changed = affected.filter(({ differences }) => differences > 0).sort((a, b) => rank(a) - rank(b));
+  const others = [...new Set(changed.map(({ application }) => application))].filter((name) => name !== app && name !== SHARED);
   const mayReachOthers = omitted > 0 && layers.some((layer) => layer.app !== app);
   return [
     others.length > 0 && h('div.notice', h('div', h('strong', `This change affects ${count(others.length, app ? 'other service' : 'service')}: `), nameList(others))),
-    folded(groupsOf(changed), GROUPS_SHOWN, (groups) => groups.map(groupView)),
+    effectTables(changed),
     h('p.soft',
       !changed.length && !omitted ? 'No service gets a different value. ' : !others.length && !mayReachOthers && 'No other service is affected. ',
       unaffected > 0 && `Nothing changes in ${count(unaffected, 'environment')}, where the values are overridden or already the same.`),
     warningNotice([
-      ...(omitted ? [`The effect on ${count(omitted, 'environment')} is not shown, because you may not read all of the layers involved or the change is too large.`] : []),
+      ...(omitted ? [`The effect on ${count(omitted, 'environment')} could not be checked, because you may not read all of the layers involved or the change is too large.`] : []),
       ...new Set(affected.flatMap(({ application, profile, problems, warnings }) => [
         ...problems.map((problem) => `${application} (${profile}) cannot be delivered as environment variables: ${problem}`), ...warnings]))])];
 }

@@ -4,6 +4,7 @@ import { sameJson } from '../../lib/json.js';
 import { askThen, button, field, reportingErrors } from '../../lib/parts.js';
 import { mayAll, maySome } from '../../lib/permissions.js';
 import { longTable, valueCell } from '../config/cells.js';
+import { settingOf } from '../config/files/paths.js';
 import { holdsSecret, reseal } from '../config/sealed.js';
 import { BASE, layerOf, layersOf, readLayers } from '../config/stored.js';
 import { confirmChange } from './confirm.js';
@@ -54,7 +55,7 @@ export const promote = reportingErrors(async ({ app, profiles, from, to, names =
   const target = select(writable, to ?? writable.findLast((profile) => profile !== from));
   const source = select(environments, from ?? environments.findLast((profile) => profile !== target.value));
   const { entries: listed } = await readLayers(environments.flatMap((profile) => layersOf(app, profile)));
-  const selected = new Set(names);
+  const selected = new Set([...names, ...names.map(settingOf)]);
   const list = h('div.plan');
   const isSelected = ({ name, obstacle }) => selected.has(name) && !obstacle;
 

@@ -5,6 +5,7 @@ import { parseJson, toJson } from '../../lib/json.js';
 import { toast } from '../../lib/parts.js';
 import { OMITTED } from '../config/cells.js';
 import { confirmingUnseal } from '../config/sealed.js';
+import { estimateEffect } from './estimate.js';
 
 const HEADERS = { 'Content-Type': 'application/json', 'Parley-Author': 'console' };
 
@@ -16,7 +17,7 @@ function bodyOf(changes, fields) {
 
 /**
  * Asks the node what the changes would do. Publishing asks before it replaces a secret, so the dry run skips that check.
- * @returns { effect, obstacles }; each affected profile has `values`: [{ name, before, after }]. @throws Problem
+ * @returns { effect, obstacles }, or {} from an older node; each affected profile has `values`: [{ name, before, after }]. @throws Problem
  */
 export async function dryRun(changes, unchanged) {
   const send = (params) => fetchRaw('/v1/config-releases', {
@@ -25,11 +26,12 @@ export async function dryRun(changes, unchanged) {
   // During an upgrade, a proxy may pass the request to a node that does not know these parameters.
   const optional = { effect: true, values: true };
   const text = await (await send(optional).catch((problem) => (optional[problem.more?.field] ? send({}) : Promise.reject(problem)))).text();
-  const { effect, obstacles = [] } = JSON.parse(text);
+  const { effect, obstacles } = JSON.parse(text);
   const side = (value, name) => (value.has(`${name}_omitted`) ? OMITTED : value.get(name));
   parseJson(text).get('effect')?.get('affected').forEach((profile, index) => {
     effect.affected[index].values = profile.get('values').map((value) => ({ name: value.get('name'), before: side(value, 'from'), after: side(value, 'to') }));
   });
+  if (effect?.omitted && !effect.affected.length) effect.affected = await estimateEffect(changes);
   return { effect, obstacles };
 }
 

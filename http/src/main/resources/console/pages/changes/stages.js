@@ -40,7 +40,8 @@ function stageRow(onremove) {
     stage: () => ({ labels: labelsOf(custom.required ? custom.value : label.value).join(',') || undefined, percent: Number(percent.value), for: `${Number(length.value)}${unit.value}` }),
     offer(choices) {
       const chosen = label.value;
-      const all = new Map([['', ''], [chosen, chosen], ['', 'Any label'], ...choices, [CUSTOM, 'Other labels…']]);
+      const all = new Map([['', 'Any label'], ...choices, [CUSTOM, 'Other labels…']]);
+      if (!all.has(chosen)) all.set(chosen, chosen);
       fill(label, [...all].map(([value, text]) => h('option', { value, selected: value === chosen }, text)));
     },
     show(position, isOnly, estimate) {

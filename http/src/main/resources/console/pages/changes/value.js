@@ -3,7 +3,7 @@ import { h } from '../../lib/dom.js';
 import { sameJson } from '../../lib/json.js';
 import { askThen, field, reportingErrors } from '../../lib/parts.js';
 import { layerOf, layersOf, placeText, readLayers } from '../config/stored.js';
-import { confirmChange } from './confirm.js';
+import { confirmChange, pipelineNotice } from './confirm.js';
 import { editLayer, settingsOf, setValue } from './edits.js';
 import { valueInput } from './input.js';
 
@@ -24,6 +24,7 @@ export const editValue = reportingErrors(async ({ app, profile, name, path, secr
     title: name ? `Edit ${name} in ${placeText(app, profile)}` : `Add a value to ${placeText(app, profile)}`,
     action: 'Preview',
     body: [
+      pipelineNotice([layer]),
       leaf && leaf.layer !== layer && h('p.soft', `This value is inherited from ${leaf.layer.slice(0, -1)}. Your change overrides it in ${layer.slice(0, -1)} only.`),
       !name && field('Name', newName, 'Use dots to group values into sections.'), input.node],
     async next() {

@@ -22,6 +22,9 @@ export function layerAt(path) {
   return rest.length > 0 && isName(app) && isProfile(profile) ? { app, profile, prefix: layerOf(app, profile) } : null;
 }
 
+/** The distinct layers that contain the paths. */
+export const layersAt = (paths) => [...new Set(paths.map((path) => layerAt(path)?.prefix))].filter(Boolean).map(layerAt);
+
 export const placeText = (app, profile) => `${app === SHARED ? 'the shared configuration' : app} (${profile === BASE ? 'all environments' : profile})`;
 
 /** What users type as a prefix, with the slash that they may have left out. A slash alone stands for the whole configuration. */

@@ -19,8 +19,6 @@ export function watchRollouts(signal, changed) {
 
 const addressOf = ({ id }) => `config?view=rollouts&rollout=${id}`;
 
-export const rolloutBadge = (rollout) => h('a.badge.warn', { href: addressOf(rollout) }, `roll-out ${rollout.id}`);
-
 /** One notice for each active roll-out that changes a path which the view `shows`. */
 export function rolloutNotices(active, shows) {
   return [...new Set(active.values())].filter(({ paths }) => paths.some(shows)).map((rollout) => rolloutNotice(rollout, pathsText(rollout.paths.filter(shows))));

@@ -45,24 +45,45 @@ class DryRunRightsTest {
         }
     }
 
-@Test
-void theEffectHasInheritedValuesOnRequestAndOnlyFromReadableLayers() {
-try (EnforcedServer enforced = new EnforcedServer()) {
-enforced.server().node().useNewestFormat();
-String owner = enforced.user("owner", "read config *", "write config *");
-enforced.send("PUT /v1/config/app/_base/db {\"pool\":20,\"ca\":\"" + "x".repeat(20_000) + "\"}", owner);
-String query = "?dry_run=true&effect=true&values=true";
-String values = "/effect/affected/0/values";
+    @Test
+    void theEffectHasInheritedValuesOnRequestAndOnlyFromReadableLayers() {
+        try (EnforcedServer enforced = new EnforcedServer()) {
+            enforced.server().node().useNewestFormat();
+            String owner = enforced.user("owner", "read config *", "write config *");
+            enforced.send("PUT /v1/config/app/_base/db {\"pool\":20,\"ca\":\"" + "x".repeat(20_000) + "\"}", owner);
+            String query = "?dry_run=true&effect=true&values=true";
+            String values = "/effect/affected/0/values";
 
-assertEquals("[{\"name\":\"db.pool\",\"from\":20,\"to\":1}]", enforced.send(release(query, "app/prod/db/pool", ""), owner).json().at(values).toString());
-assertEquals("[{\"name\":\"db.ca\",\"from_omitted\":true,\"to\":1}]", enforced.send(release(query, "app/prod/db/ca", ""), owner).json().at(values).toString());
-assertTrue(enforced.send(release("?dry_run=true&effect=true", "app/prod/db/pool", ""), owner).json().at(values).isMissingNode());
-assertEquals(400, enforced.send(release("?values=true", "app/prod/db/pool", ""), owner).status());
+            assertEquals(
+                    "[{\"name\":\"db.pool\",\"from\":20,\"to\":1}]",
+                    enforced.send(release(query, "app/prod/db/pool", ""), owner)
+                            .json()
+                            .at(values)
+                            .toString());
+            assertEquals(
+                    "[{\"name\":\"db.ca\",\"from_omitted\":true,\"to\":1}]",
+                    enforced.send(release(query, "app/prod/db/ca", ""), owner)
+                            .json()
+                            .at(values)
+                            .toString());
+            assertTrue(enforced.send(release("?dry_run=true&effect=true", "app/prod/db/pool", ""), owner)
+                    .json()
+                    .at(values)
+                    .isMissingNode());
+            assertEquals(
+                    400,
+                    enforced.send(release("?values=true", "app/prod/db/pool", ""), owner)
+                            .status());
 
-String limited = enforced.user("limited", "read config app/prod/*");
-assertEquals("[]", enforced.send(release(query, "app/prod/db/pool", ""), limited).json().at("/effect/affected").toString());
-}
-}
+            String limited = enforced.user("limited", "read config app/prod/*");
+            assertEquals(
+                    "[]",
+                    enforced.send(release(query, "app/prod/db/pool", ""), limited)
+                            .json()
+                            .at("/effect/affected")
+                            .toString());
+        }
+    }
 
     @Test
     void schemasAndEffectsRevealNoLayerThatTheCallerMayNotRead() {

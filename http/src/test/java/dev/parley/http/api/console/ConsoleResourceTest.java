@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.graph.MutableGraph;
 import com.google.common.graph.GraphBuilder;
 import com.google.common.graph.Graphs;
+import com.google.common.graph.MutableGraph;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.io.ByteArrayInputStream;
@@ -116,18 +116,26 @@ final class ConsoleResourceTest {
         assertTrue(wire > 0 && wire < WIRE_BYTES_MAX, "bytes on the wire: " + wire);
     }
 
-@Test
-void noModuleImportsItselfDirectlyOrThroughOthers() throws Exception {
-Pattern imported = Pattern.compile("(?:from |import[ (])'(\\.[^']+)'");
-MutableGraph<String> imports = GraphBuilder.directed().allowsSelfLoops(true).build();
-for (String name : files()) {
-imported.matcher(server.get("/console/" + name).body()).results()
-.forEach(match -> imports.putEdge(name, URI.create(name).resolve(match.group(1)).getPath()));
-}
+    @Test
+    void noModuleImportsItselfDirectlyOrThroughOthers() throws Exception {
+        Pattern imported = Pattern.compile("(?:from |import[ (])'(\\.[^']+)'");
+        MutableGraph<String> imports =
+                GraphBuilder.directed().allowsSelfLoops(true).build();
+        for (String name : files()) {
+            imported.matcher(server.get("/console/" + name).body())
+                    .results()
+                    .forEach(match -> imports.putEdge(
+                            name, URI.create(name).resolve(match.group(1)).getPath()));
+        }
 
-assertTrue(imports.hasEdgeConnecting("pages/config/entry.js", "lib/dom.js"));
-assertEquals(List.of(), imports.edges().stream().filter(edge -> Graphs.reachableNodes(imports, edge.target()).contains(edge.source())).toList());
-}
+        assertTrue(imports.hasEdgeConnecting("pages/config/entry.js", "lib/dom.js"));
+        assertEquals(
+                List.of(),
+                imports.edges().stream()
+                        .filter(edge ->
+                                Graphs.reachableNodes(imports, edge.target()).contains(edge.source()))
+                        .toList());
+    }
 
     @Test
     @DisplayName("no script, style or request leads anywhere but to this node, and strings are no markup")

@@ -346,8 +346,8 @@ final class ConsoleBrowserTest {
         others("PUT", "/v1/config/orders/prod/db/pool", "20");
         others("PUT", "/v1/config/orders/test/obsolete", "true");
         putSecret("orders/test/", "db/password");
-        visit("config");
-        assertThat(page.getByRole(AriaRole.TREE)).containsText("orders");
+        visit("services?service=orders");
+        assertThat(row("obsolete")).isVisible();
         button("Upload a file…").click();
         upload("orders.toml", "pool = 10");
         assertThat(dialog()).containsText("parley config apply");
@@ -376,39 +376,36 @@ final class ConsoleBrowserTest {
                 read("/v1/config?prefix=orders/_base/"));
         assertEquals(404, others.get(THEIRS, "/v1/config/orders/test/obsolete").status());
 
-        page.getByRole(AriaRole.TREEITEM, new Page.GetByRoleOptions().setName("orders test"))
-                .click();
-        assertThat(row("db.pool").getByRole(AriaRole.CELL))
-                .hasText(new String[] {"db.pool", "12345678901234567890", "orders/test", "orders/_base"});
+        assertThat(row("db.pool")).containsText("12345678901234567890 overrides");
         assertThat(row("db.password")).containsText("sealed");
         assertThat(row("banner")).containsText("<b>test</b>");
         assertNoSealedText();
         assertReadable(page);
 
-button("Promote…").click();
-dialog().getByLabel(Pattern.compile("^From")).selectOption("test");
-dialog().getByLabel("db.pool").check();
-assertNoSealedText();
-button("Preview").click();
-dialog().getByLabel("In stages").check();
-dialog().getByLabel(Pattern.compile("^Instances")).selectOption("Other labels…");
-textbox("Labels").fill("zone=a");
-button("Add a stage").click();
-button("Start the roll-out").click();
+        button("db.pool in test").click();
+        choose("Promote");
+        assertThat(dialog().getByLabel("db.pool")).isChecked();
+        assertNoSealedText();
+        button("Preview").click();
+        dialog().getByLabel("In stages").check();
+        dialog().getByLabel(Pattern.compile("^Instances")).selectOption("Other labels…");
+        textbox("Labels").fill("zone=a");
+        button("Add a stage").click();
+        button("Start the roll-out").click();
         assertThat(dialog()).hasCount(0);
         assertEquals("{\"orders/prod/db/pool\":20}", read("/v1/config?prefix=orders/prod/"));
         assertEquals(
                 "{\"orders/prod/db/pool\":12345678901234567890}",
                 read("/v1/config?prefix=orders/prod/&client=web-1,zone=a"));
 
-        visit("config?app=orders&profile=prod");
+        visit("config?path=orders/prod/db/pool");
         assertThat(page.getByText("is under way, at stage 1 of 2")).isVisible();
-        row("db.pool")
-                .getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName("roll-out"))
+        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("roll-out"))
                 .click();
         Locator rollout = page.locator(".rollout");
         assertThat(rollout).containsText(Pattern.compile("Roll-out \\d+running.*Started .* by console"));
-        assertThat(rollout.getByRole(AriaRole.LISTITEM)).containsText(new String[] {"zone=a for 10 min", "50% of all instances for 10 min"});
+        assertThat(rollout.getByRole(AriaRole.LISTITEM))
+                .containsText(new String[] {"zone=a for 10 min", "50% of all instances for 10 min"});
         assertThat(rollout.getByRole(AriaRole.CELL))
                 .containsText(new String[] {"orders/prod/db/pool", "20", "12345678901234567890", "web-1"});
         assertReadable(page);
@@ -421,8 +418,8 @@ button("Start the roll-out").click();
         dialog().getByLabel("Path").fill("orders/prod/db/pool");
         dialog().getByLabel("New value").fill("30");
         button("Preview").click();
-dialog().getByLabel("Percentage").fill("5");
-button("Start the roll-out").click();
+        dialog().getByLabel("Percentage").fill("5");
+        button("Start the roll-out").click();
         assertThat(rollout).containsText("5% of all instances for 10 minrunning");
     }
 
@@ -468,11 +465,11 @@ button("Start the roll-out").click();
         assertNoSealedText();
 
         visit("config?path=billing/prod/db/password&tab=edit");
-assertThat(button("Replace the secret…")).isVisible();
-assertThat(value()).not().isEditable();
-visit("config?view=values&yaml=billing/prod/");
-yaml.fill("db:\n  password: plain\n");
-button("Preview…").click();
+        assertThat(button("Replace the secret…")).isVisible();
+        assertThat(value()).not().isEditable();
+        visit("config?view=values&yaml=billing/prod/");
+        yaml.fill("db:\n  password: plain\n");
+        button("Preview…").click();
         button("Publish").click();
         assertThat(button("Store as plain text")).isVisible();
         assertEquals(sealed, read("/v1/config/billing/prod/db/password"));
@@ -484,7 +481,7 @@ button("Preview…").click();
         yaml.fill("token: abc\ndb:\n  password: " + sealed + "\n");
         button("Preview…").click();
         assertThat(dialog()).containsText("billing/prod/token looks like a password");
-assertThat(dialog()).containsText("The dry run passed");
+        assertThat(dialog()).containsText("The dry run passed");
         assertThat(dialog()).not().containsText("\"plain\"");
     }
 
@@ -568,8 +565,7 @@ assertThat(dialog()).containsText("The dry run passed");
     }
 
     @Test
-    @DisplayName(
-            "the audit log names a node that cannot be reached, and a user is offered only what they may read")
+    @DisplayName("the audit log names a node that cannot be reached, and a user is offered only what they may read")
     void whatCannotBeShownIsExplained() throws IOException {
         try (TestServer server = TestServer.start();
                 Socket notListening = new Socket()) {
@@ -613,7 +609,7 @@ assertThat(dialog()).containsText("The dry run passed");
             dialog().getByLabel(Pattern.compile("^Token")).fill(token);
             page.keyboard().press("Enter");
             assertThat(row("bob")).containsText("this session");
-assertThat(button("Users")).hasCount(0);
+            assertThat(button("Users")).hasCount(0);
 
             page.navigate("http://127.0.0.1:" + server.port() + "/console/config?view=values");
             assertThat(page.getByRole(AriaRole.MAIN)).containsText("shop/staging/pool");

@@ -97,9 +97,10 @@ final class ConsoleReviewBrowserTest {
         String id = node.output("lead", "config set application/prod/size 3 --review --stage zone=a:1h");
         click("Show review " + id);
         click("Approve…");
-assertThat(page.getByLabel("Effect on orders (prod), table").getByRole(AriaRole.CELL)).hasText(new String[] {"size", "not set", "3"});
-assertThat(page.getByRole(AriaRole.DIALOG)).containsText("This change affects 1 service: orders");
-Chromium.assertReadable(page);
+        assertThat(page.getByLabel("Effect on orders (prod), table").getByRole(AriaRole.CELL))
+                .hasText(new String[] {"size", "not set", "3"});
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("This change affects 1 service: orders");
+        Chromium.assertReadable(page);
         click("Approve");
         assertThat(content()).containsText("Approved by dev. The approval started roll-out");
     }
@@ -110,11 +111,11 @@ Chromium.assertReadable(page);
         signIn("admin");
         assertThat(content()).containsText("The environment prod is frozen: sale");
         edit("70");
-assertThat(page.getByRole(AriaRole.DIALOG)).containsText("orders/prod is frozen");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("orders/prod is frozen");
         page.getByLabel("This is an emergency").check();
         page.getByLabel("Reason").fill("outage");
         page.getByLabel("All instances at once").check();
-click("Publish");
+        click("Publish");
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertEquals("70", poolOf("zone=b"));
     }
@@ -133,9 +134,9 @@ click("Publish");
 
     private void enterStages() {
         assertThat(page.getByLabel("All instances at once")).isDisabled();
-assertThat(page.locator("dialog .notice.good")).hasCount(0);
-page.getByLabel(Pattern.compile("^Instances")).selectOption("Other labels…");
-page.getByLabel(Pattern.compile("^Labels")).fill("zone=a");
+        assertThat(page.locator("dialog .notice.good")).hasCount(0);
+        page.getByLabel(Pattern.compile("^Instances")).selectOption("Other labels…");
+        page.getByLabel(Pattern.compile("^Labels")).fill("zone=a");
         assertThat(page.getByLabel("stay silent")).hasValue("50%");
     }
 
