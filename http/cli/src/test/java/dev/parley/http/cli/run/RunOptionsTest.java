@@ -21,7 +21,7 @@ final class RunOptionsTest {
         a/b                                    | the application name must be 1 to 128 letters
         a --profile ../x                       | --profile must be 1 to 128 letters
         a --profile 1,2,3,4,5,6,7,8,9          | --profile takes 1 to 8 profiles
-        a --client web/1                       | --client must begin with a valid client name
+        a --client web/1                       | --client must begin with a name
         a --file a.ini                         | --file must end in .env,
         a --signal HUP                         | --signal requires --file
         a --file a.env --signal HOP            | --signal must be a name such as HUP
