@@ -31,7 +31,6 @@ public final class ProcessAnswers {
             case Outcome.ProcessUnknown(String name) -> noSuchProcess(name);
             case Outcome.ProcessImmovable(String name, String why) ->
                 Problem.of(
-<<<<<<< Updated upstream
                         ProblemType.PROCESS_IMMOVABLE, "Process " + name + " cannot be moved: " + explain(why) + ".");
         };
     }
@@ -41,16 +40,6 @@ public final class ProcessAnswers {
         return storedReason
                 .replace("only what runs once", "only a singleton")
                 .replace("is not there, or has not the labels", "is not running or lacks the required labels");
-=======
-                        ProblemType.PROCESS_IMMOVABLE, "Process " + name + " cannot be moved: " + reworded(why) + ".");
-        };
-    }
-
-    /** The reason is part of the replicated state, so its stored wording cannot change. */
-    private static String reworded(String reason) {
-        return reason.replace("only what runs once", "only a singleton")
-                .replace("is not there, or has not the labels", "is not running, or lacks the required labels");
->>>>>>> Stashed changes
     }
 
     public static Problem noSuchProcess(String name) {
