@@ -114,7 +114,7 @@ final class AdmissionProcessTest {
         String own = Integer.toString(port);
         assertRefused(
                 start("dev", "--address", "192.0.2.1", "--port", own, "--data", "a"),
-                "this machine has no address 192.0.2.1, but ");
+                "this machine has no address 192.0.2.1 (its addresses are ");
         start("dev", "--address", "::1", "--port", own, "--data", "b")
                 .awaitLine(line -> line.equals("url    http://[::1]:" + port));
     }
