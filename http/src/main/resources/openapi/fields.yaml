@@ -5,7 +5,7 @@ common:
   approvals: How many approvals a change needs, 0 to 5; the default is 1
   approved_by: The users who approved the change
   approvers: An approver needs one of these roles; if there are none, every user who may write the paths can approve
-  at: When it happened
+  at: When the change or event occurred
   author: "Who made the change: the authenticated user, or else the header Parley-Author"
   candidate: The name of the candidate, 1 to 128 characters
   comment: A comment for the history, up to 1,000 characters
@@ -15,13 +15,13 @@ common:
   create_revision: The revision that created the key
   delete: True if the change deletes the entry
   disk: Present while the node's disk is nearly full
-  effect: What the change of a dry run would mean for applications
-  obstacles: Why the caller could not make the change of a dry run now
+  effect: In a dry run, how the change would affect applications
+  obstacles: In a dry run, what currently prevents the caller from making the change
   emergency: The reason for overriding protections and freezes
   emergency_by: The user who declared the emergency
   except: The users whose changes need no approvals
   expires_at: When the token expires, or null if it never does
-  filtered: True if the response omits whatever the user may not read
+  filtered: True if the response omits items that the user may not read
   group: The name of the group
   hash: The SHA-256 hash of the entry, in hexadecimal
   index: The position of the leaf in the tree, starting at 0
@@ -30,7 +30,7 @@ common:
   last_failure: Why the process last failed, or null if it has not failed
   last_sequence: The sequence number of the ledger's newest entry
   leaf: The hash of the leaf, in hexadecimal
-  lease: The id of the lease that it is attached to
+  lease: The id of the lease that the key or lock is attached to
   min_duration: The minimum duration of the first stage of a required roll-out; the default is 1m
   mod_revision: The revision that last changed the key
   more: True if another page follows
@@ -47,14 +47,14 @@ common:
   root: The root hash of the Merkle tree, in hexadecimal
   sequence: The number of the entry in its ledger, starting at 1
   split: The number of parts, if the operation was split across several revisions
-  staged: True if a change needs a roll-out with a partial first stage and both thresholds
+  staged: True if a change needs a roll-out whose first stage reaches only some clients, with thresholds for rejected and silent clients
   stamp: A Lamport timestamp
   token: The fencing token, which is greater than that of every earlier grant
   unchanged: Refuses the change if certain entries have changed since a revision
   value: The value as text
   value_base64: The value in Base64, as an alternative to value
   version: The number of puts since the key was created
-  votes: The votes, by the name of the member
+  votes: The votes, keyed by member name
   wait: How long to wait in the queue, up to 5m; the default is 0s
 
 schemas:
@@ -136,15 +136,15 @@ schemas:
     delete: The result of a delete
     range: The result of a range read
   Quota:
-    name: The prefix, followed by a star
+    name: The prefix, followed by *
     keys: The maximum number of keys
     bytes: The maximum total size of the keys and their values, in bytes
     keys_used: The current number of keys
     bytes_used: The current size of the keys and their values, in bytes
-    counting: True while existing keys are still being counted, during which the quota refuses nothing
+    counting: True while existing keys are still being counted; the quota is not enforced until counting ends
     revision: The revision that last changed the quota
   QuotaStored:
-    name: The prefix, followed by a star
+    name: The prefix, followed by *
     keys: The maximum number of keys
     bytes: The maximum total size of the keys and their values, in bytes
     revision: The revision that last changed the quota
@@ -168,27 +168,27 @@ schemas:
   LeasePage:
     items: The leases, oldest first
   LockWish:
-    ttl: Creates a lease with this time to live; give either ttl or lease
-    lease: The id of an existing lease; give either ttl or lease
+    ttl: Creates a lease with this time to live; specify either ttl or lease
+    lease: The id of an existing lease; specify either ttl or lease
     mode: exclusive (default) or shared
   SemaphoreWish:
-    ttl: Creates a lease with this time to live; give either ttl or lease
-    lease: The id of an existing lease; give either ttl or lease
+    ttl: Creates a lease with this time to live; specify either ttl or lease
+    lease: The id of an existing lease; specify either ttl or lease
     permits: How many permits to acquire; the default is 1
     limit: The total number of permits, 1 to 1,000, which must be the same for all clients
   Candidacy:
-    ttl: Creates a lease with this time to live; give either ttl or lease
-    lease: The id of an existing lease; give either ttl or lease
+    ttl: Creates a lease with this time to live; specify either ttl or lease
+    lease: The id of an existing lease; specify either ttl or lease
     value: The value that the leader publishes, up to 4,096 bytes
   StillQueued:
     lease: The lease that holds the place in the queue; renew it, and repeat the request with it
   Lock:
     name: The name of the lock or semaphore
-    owner: The name that the client gave
+    owner: The owner name that the client supplied
     mode: exclusive or shared
   Permits:
     name: The name of the lock or semaphore
-    owner: The name that the client gave
+    owner: The owner name that the client supplied
     permits: The number of permits
     limit: The semaphore's total number of permits
   Elected:
@@ -200,12 +200,12 @@ schemas:
     holders: The current holders
     waiting: The waiting clients, in queue order
   Holder:
-    owner: The name that the client gave
+    owner: The owner name that the client supplied
     mode: exclusive or shared
     permits: The number of permits
     since: When the lock was granted
   Waiter:
-    owner: The name that the client gave
+    owner: The owner name that the client supplied
     mode: exclusive or shared
     permits: The number of permits
   LockPage:
@@ -246,7 +246,7 @@ schemas:
     type: permission-denied, frozen, needs-review or needs-rollout
     path: The first path that the obstacle applies to
   ChangeEffect:
-    affected: The profiles that would get other values, or that have a problem or a new warning
+    affected: The profiles whose values would change, or that have a problem or a new warning
     unaffected: How many profiles include a changed layer and would keep their values
     omitted: How many profiles were not examined, because the caller may not read them or a limit on size or time was reached
   ProfileEffect:
@@ -254,10 +254,10 @@ schemas:
     profile: The name of the profile
     differences: How many names would be added, changed or removed
     added: Up to 20 of the new names
-    changed: Up to 20 of the names that would get another value
-    removed: Up to 20 of the names that would be gone
-    problems: Why the resulting configuration cannot be delivered in some form
-    warnings: Up to 20 new clashes between names, about which the forms disagree
+    changed: Up to 20 of the names whose values would change
+    removed: Up to 20 of the names that would be removed
+    problems: Why the resulting configuration cannot be delivered in one of the output formats
+    warnings: Up to 20 new name conflicts, which different output formats resolve differently
     values: With values=true, up to 1,000 of the values that would differ, and about 2 MiB for all profiles together. Secrets stay sealed
   ValueChange:
     name: The name that the application sees
@@ -273,8 +273,8 @@ schemas:
     applied: The members that are known to have applied the change, by name
     pending: The members that have not applied the committed change yet
   Vote:
-    vote: ack or nack
-    reason: Why the member voted nack
+    vote: ack if the member accepted the change, or nack if the member rejected it
+    reason: Why the member rejected the change
   Proposal:
     id: The id of the proposal
     state: pending, committed, rejected (by votes), refused (by a check at the commit) or aborted (after the timeout)
@@ -282,7 +282,7 @@ schemas:
     reason: The type of the problem, if the change was refused
     node: The node that proposed the change
     at: When the change was proposed
-    required: The number of acks needed to commit
+    required: The number of members that must accept the change
     voters: The members that may vote
   ConfigHistory:
     items: The changes, newest first
@@ -312,8 +312,8 @@ schemas:
     version: The number of puts since the entry was created
   Report:
     client: The name of the client
-    path: The entry that the report is about; give either path or prefix
-    prefix: The prefix that the report is about; give either path or prefix
+    path: The entry that the report is about; specify either path or prefix
+    prefix: The prefix that the report is about; specify either path or prefix
     revision: The revision that the client read
     status: applied or rejected
     reason: Why the client rejected the value, up to 1,000 characters
@@ -331,26 +331,26 @@ schemas:
     revision: The revision at which the stage began
     at: When the stage began
   StopWhen:
-    rejected: How many clients must reject the value, as a number or a percentage such as 20%; the default is 1
+    rejected: How many clients must reject the value to stop the roll-out, as a number or a percentage such as 20%; the default is 1
     silent: How many clients may read the value without reporting before a stage ends, as a number or a percentage; the default, 0, means no limit
   RolloutClients:
     read: The number of clients that have read the new value
-    applied: The number of clients that have applied it
-    rejected: The number of clients that have rejected it
-    silent: The number of clients that have read it without reporting
-    left: The number of clients that have stopped in an orderly way
+    applied: The number of clients that have applied the new value
+    rejected: The number of clients that have rejected the new value
+    silent: The number of clients that have read the new value without reporting
+    left: The number of clients that have shut down cleanly
     vanished: The number of clients that have stopped reporting
   RolloutHealth:
     status: passing, failing or inconclusive
-    reason: Why the result does not pass
+    reason: Why the health query is not passing
   ConfigInstance:
     client: The name of the instance
-    labels: Its labels, separated by commas
-    profiles: Its profiles, separated by commas
-    node: The node that saw it last
-    last_seen: When it last had a request open
+    labels: The instance's labels, separated by commas
+    profiles: The instance's profiles, separated by commas
+    node: The node that last served the instance
+    last_seen: When the instance last had an open request
     state: current, behind, canary, rejected or gone
-    reason: Why it rejected its configuration
+    reason: Why the instance rejected its configuration
   LayerRollout:
     id: The id of the roll-out
     state: running, paused or stopped
@@ -392,7 +392,7 @@ schemas:
     rollouts: The ids of the roll-outs
   TrialReport:
     rollout: The id of the roll-out
-    client: The name and the labels of the client, as in its read; by default, the header Parley-Client
+    client: The name and the labels of the client, as sent when reading the configuration; by default, the header Parley-Client
     session: A random name for this run of the client, up to 64 characters
     status: trying, healthy, rejected or left
     reason: Why the client rejects the value, up to 1,000 characters
@@ -405,7 +405,7 @@ schemas:
     healthy: The health query
     health: The latest result of the health query
     id: The id of the roll-out
-    state: running, paused, finished, stopped (by clients) or aborted (by an operator)
+    state: running, paused, finished, stopped (automatically) or aborted (by an operator)
     reason: Why the roll-out is in this state
     stage: The number of the current stage
     stage_left: The time until the current stage ends
@@ -430,7 +430,7 @@ schemas:
   FreezeList:
     items: The freezes
   ReviewRequest:
-    changes: The entries to set or delete; give either changes or rollback
+    changes: The entries to set or delete; specify either changes or rollback
     rollback: The entries to revert, without a comment of their own
     stages: The stages, if the change is a roll-out
     stop_when: The thresholds at which the roll-out stops
@@ -475,21 +475,21 @@ schemas:
     state: Always null
     propertySources: The layers, highest precedence first
   PlainSecret:
-    layer: The layer in which the secret may be opened, such as orders/prod/
-    value: The secret in plain text; give either value or sealed
+    layer: The layer in which the secret can be decrypted, such as orders/prod/
+    value: The secret in plain text; specify either value or sealed
     sealed: A sealed text, to be sealed again with the current key
     from: The layer that the sealed text belongs to, if that is another layer
   SecretEntry:
     path: The path of the entry
     staged: True if the value belongs to an unfinished roll-out
     keys: The ids of the keys that the entry's secrets need
-    problem: Why this node cannot open the entry
+    problem: Why this node cannot decrypt the entry
   SecretList:
-    keys: The ids of this node's keys, starting with the key that seals
+    keys: The ids of this node's keys, starting with the key that encrypts new secrets
     items: The entries that contain secrets
   SecretSummary:
     stored: How many entries contain secrets
-    unopenable: How many of those entries this node cannot open
+    unopenable: How many of those entries this node cannot decrypt
     keys: The ids of the keys that the secrets need
     missing_keys: The ids of the needed keys that this node lacks
   SealedSecret:
@@ -497,8 +497,8 @@ schemas:
   Release:
     changes: The entries to set or delete, up to 10,000
   Rollback:
-    path: The entry to revert; give either path or prefix
-    prefix: The prefix to revert; give either path or prefix
+    path: The entry to revert; specify either path or prefix
+    prefix: The prefix to revert; specify either path or prefix
     revision: The revision to revert to
   ConfigDifference:
     path: The path of the entry
@@ -507,7 +507,7 @@ schemas:
     to: The value at the later revision, if there is one
   ConfigDifferences:
     from: The revision that the comparison starts from
-    to: The revision that it is compared with
+    to: The revision that the comparison ends at
     changes: The entries that differ
   ConfigSchema:
     prefix: The prefix of the paths that the schema applies to
@@ -544,30 +544,30 @@ schemas:
     name: The name of the process
     kind: The kind of process
     state: pending, starting, running, stopping, stopped, failed or orphaned; a process has the worst state of its instances
-    node: The node that runs it, or null
-    token: The fencing token of the placement
+    node: The node that runs the process, or null
+    token: The fencing token of the process instance
     revision: The revision that last changed the process
-    restarts: How often it has been restarted
-    started_at: When it started, or null
+    restarts: How many times the process has been restarted
+    started_at: When the process started, or null
     instances: The instances of a process that runs on several nodes
     runs: The most recent runs of a cron process
     specification: What to run, and how
   Instance:
-    node: The node that runs it, or null
-    token: The fencing token of the placement
+    node: The node that runs the process, or null
+    token: The fencing token of the process instance
     state: pending, starting, running, stopping, stopped, failed or orphaned; a process has the worst state of its instances
-    restarts: How often it has been restarted
-    started_at: When it started, or null
+    restarts: How many times the process has been restarted
+    started_at: When the process started, or null
   Run:
     at: The time for which the run was scheduled
-    state: How far the run has come, such as claimed or done
+    state: The state of the run, such as claimed or done
     node: The node that claimed the run
     attempt: The number of the attempt, starting at 1
     missed: The number of scheduled runs that were missed before this one
     result: How the run ended, or null
   ProcessBatch:
     items: The processes to register, up to 500
-    on_failure: With rollback, one refused item reverts the others
+    on_failure: Either continue, or rollback to revert the whole batch if one item is refused
   BatchResult:
     name: The name of the process
     status: The HTTP status for this item
@@ -670,15 +670,15 @@ schemas:
     log_bytes: The size of the untrimmed log, in bytes
     zookeeper: The node's connection to ZooKeeper
     voters: The voters of the embedded ensemble
-    log_full: True while the log has no room for the writes of clients
+    log_full: True while the log is full and client writes are refused
     peers_overridden: True if the stored voters take precedence over the configured peers
     uptime_seconds: How long the process has been running
-    trim_held_by: The nodes for which the log is being kept, furthest behind first
+    trim_held_by: The lagging nodes that prevent the log from being trimmed, furthest behind first
     rebuild: The progress of copying tables from another node
     history_conflicts: The nodes that hold a different history than this node
     set_aside: Data that the node has set aside and no longer uses
     waiting_for: What the node is waiting for before it can become ready
-    problem: The invariant that was found broken on this node
+    problem: The internal inconsistency that this node has detected
   HistoryConflict:
     common_revision: The last revision that both histories are known to share
     local: This node
@@ -740,7 +740,7 @@ schemas:
     revision: The revision that last changed the hook
     user: The user who last saved the hook
     silent: Why the hook is not being called
-    last_result: How the last call since the hook was saved ended
+    last_result: The result of the most recent delivery since the hook was saved
   HookResult:
     delivered: True if the receiver accepted the event
     node: The node that made the call
@@ -750,7 +750,7 @@ schemas:
     file: The damaged file
     page: The damaged page, or null if the damage is not confined to a page
     repaired: True if the damage has been repaired
-    what: What is wrong
+    what: A description of the damage
   Scrub:
     running: True while the scrub is running
     files: The number of files checked
@@ -765,8 +765,8 @@ schemas:
   Components:
     status: The overall state of the node's components
     expected: All components of the node
-    ready: The components that work
-    missing: The components that do not work
+    ready: The components that are ready
+    missing: The components that are not working
     failed: The components that have failed
   MemberHealth:
     id: The name of the node
@@ -779,15 +779,15 @@ schemas:
   Health:
     status: healthy, degraded if a member is not ready or a voter is down, or critical if this node cannot write
     nodes: The members as this node sees them
-    secrets: Present if secrets are stored; one that this node cannot open makes the status degraded
+    secrets: Present if secrets are stored; one that this node cannot decrypt makes the status degraded
     voters: The voters of the embedded ensemble
-    last_check: When this view was taken
+    last_check: When the health was last checked
   MemberList:
     members: The members
   ClusterLeader:
     leader: The name of the leader
-    epoch: The log index at which the leader took office
-    since: When the leader took office
+    epoch: The log index at which the leader was elected
+    since: When the leader was elected
   EventPage:
     events: The events, oldest first
   Queue:
@@ -806,7 +806,7 @@ schemas:
     state: Always leaving
   RevisionProof:
     revision: The revision that is proved to be in the tree
-    of: The revision as of which the tree is taken
+    of: The revision of the Merkle tree that the proof refers to
     count: The number of leaves in the tree
     path: The sibling hashes from the leaf upwards
   ConsistencyProof:
@@ -829,7 +829,7 @@ schemas:
     first_revision: The first revision that the restore wrote
     last_revision: The last revision that the restore wrote
   Compacted:
-    compacted_revision: The history below this revision has been deleted
+    compacted_revision: The history before this revision has been deleted
   RoleStored:
     revision: The revision of the change
     warnings: Explanations of permissions that probably do not grant what was intended
@@ -848,7 +848,7 @@ schemas:
   RoleList:
     roles: The roles
   UserWish:
-    password: The new password; leave it out to keep the current one
+    password: The new password; omit it to keep the current one
     issuer: The issuer whose JWTs can act as this user; an empty string removes the issuer and the claims
     claims: The claims that a JWT must have to act as this user
   IssuerWish:
@@ -861,7 +861,7 @@ schemas:
     scopes: The scopes that a sign-in requests in addition to openid
     console_url: The cluster's address as browsers reach it
     keys: A JSON Web Key Set; without it, nodes fetch the keys from the issuer
-    client_secret: The secret of a confidential client; leave it out to keep the current one
+    client_secret: The secret of a confidential client; omit it to keep the current one
   Issuer:
     name: The name of the issuer
     url: The exact value of the claim iss in the issuer's tokens
@@ -912,7 +912,7 @@ schemas:
     response: The fragment of the URL to which the callback redirected
   NewSession:
     id: The id of the token
-    user: The user as whom the person is signed in
+    user: The name of the signed-in user
     roles: The roles that the person's groups grant
     token: The token itself, which no other response contains
     expires_at: When the token expires
@@ -926,21 +926,21 @@ schemas:
   Refusal:
     user: The user who would have been refused
     missing: The permission that the user lacks
-    times: How often it happened
+    times: How many requests would have been refused
   WithoutUser:
-    kind: Whether it is a process or a hook
-    name: Its name
+    kind: process or hook
+    name: The name of the process or hook
   Refusals:
     refusals: The requests that this node would have refused
-    without_user: The processes and hooks that belong to no user, and stop working under enforcement
+    without_user: The processes and hooks that belong to no user, and stop working once access control is enforced
   AuditEntry:
     "n": The number of the line in its file
     time: When the request was answered
     node: The node that answered the request
-    user: The user who made the request, or empty if the request named none
+    user: The user who made the request, or empty if the request was not authenticated
     address: The address of the client, or of the proxy in front of it
     method: The HTTP method
-    route: The route, or the name of a call of the etcd API
+    route: The route, or the name of an etcd API method
     objects: Up to 10 permissions that the request needed, such as write key orders/7
     more: True if the request needed more permissions than are listed
     status: The status of the response, or 499 if the client did not wait for it
@@ -955,7 +955,7 @@ schemas:
     next: Send this as the parameter before to continue the search
   Access:
     mode: off, observe or enforce
-    user: The caller; empty if there is none
+    user: The authenticated user, or empty if there is none
     roles: The caller's roles; present together with permissions
     permissions: The caller's permissions; absent if access control is not enforced or the caller has all permissions
   AccessMode:

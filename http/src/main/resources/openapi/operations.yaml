@@ -54,7 +54,7 @@ quotas:
   GET /v1/quotas:
     {id: listQuotas, does: List the quotas, query: [read], 200: QuotaList}
   DELETE /v1/quotas/<prefix>:
-    {id: deleteQuota, does: Remove a quota, ask: /v1/quotas/orders/*, query: [timeout], 204: none}
+    {id: deleteQuota, does: Delete a quota, ask: /v1/quotas/orders/*, query: [timeout], 204: none}
 
 leases:
   POST /v1/leases:
@@ -80,7 +80,7 @@ locks:
   GET /v1/locks/<name>/guards:
     {id: listGuards, does: List the guards of a lock, ask: /v1/locks/printer/guards, query: [read], 200: GuardList}
   DELETE /v1/locks/<name>/guards/<id>:
-    {id: deleteGuard, does: Remove a guard, ask: /v1/locks/printer/guards/spool, query: [timeout], 204: none}
+    {id: deleteGuard, does: Delete a guard, ask: /v1/locks/printer/guards/spool, query: [timeout], 204: none}
   DELETE /v1/locks/<name>/holders/<token>:
     {id: releaseLock, does: Release a lock, ask: /v1/locks/printer/holders/1, query: [timeout], 204: none}
   POST /v1/semaphores/<name>:
@@ -100,11 +100,11 @@ elections:
   GET /v1/elections:
     {id: listElections, does: List the elections in use, query: [page, read], 200: ElectionPage}
   GET /v1/elections/<name>/watch:
-    {id: watchElection, does: Stream the changes of the leader, ask: /v1/elections/scheduler/watch, query: [read]}
+    {id: watchElection, does: Stream leader changes, ask: /v1/elections/scheduler/watch, query: [read]}
   PUT /v1/elections/<name>/holders/<token>/value:
-    {id: setLeaderValue, does: Change the value of a leader, ask: /v1/elections/scheduler/holders/1/value, query: [timeout], body: {application/octet-stream: bytes, "*/*": bytes}, example: "http://b:8080", 200: Elected}
+    {id: setLeaderValue, does: Change the value that the leader publishes, ask: /v1/elections/scheduler/holders/1/value, query: [timeout], body: {application/octet-stream: bytes, "*/*": bytes}, example: "http://b:8080", 200: Elected}
   DELETE /v1/elections/<name>/holders/<token>:
-    {id: resign, does: Resign from the leadership, ask: /v1/elections/scheduler/holders/1, query: [timeout], 204: none}
+    {id: resign, does: Resign as the leader, ask: /v1/elections/scheduler/holders/1, query: [timeout], 204: none}
 
 configuration:
   PUT /v1/config/<path>:
@@ -116,19 +116,19 @@ configuration:
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
-    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /spring/<file>:
-    {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders-prod.yml, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
+    {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders-prod.yml, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
-    {id: getSpringEnvironment, does: Read an application's layers as a Spring Cloud Config client does, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: SpringEnvironment, text/plain: text}, 304: none}
+    {id: getSpringEnvironment, does: Read an application's layers as a Spring Cloud Config client does, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders/prod, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: SpringEnvironment, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>/<label>:
-    {id: getLabelledSpringEnvironment, does: Read an application's layers with the label main or master, needs: "Each layer with entries needs `read config`, and opening its secrets needs `read secret`.", ask: /spring/orders/prod/main, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: SpringEnvironment, 304: none}
+    {id: getLabelledSpringEnvironment, does: Read an application's layers with the label main or master, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders/prod/main, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: SpringEnvironment, 304: none}
   POST /v1/config-seals:
     {id: sealSecret, does: Seal a secret for a layer without storing it, needs: "The request needs `write config` on the whole layer, and `read secret` on the layer in `from`.", query: [timeout], body: PlainSecret, example: {layer: orders/prod/, value: hunter2}, 200: SealedSecret}
   GET /v1/config-secrets:
     {id: listSecrets, does: List the stored secrets and the keys that they need, ask: "/v1/config-secrets?prefix=orders/", query: [prefix, readable, read], answer headers: [Parley-Filtered], 200: SecretList}
   GET /v1/config-secrets/<path>:
-    {id: openSecret, does: Read an entry with its secrets opened, needs: "The request also needs `read secret` on the entry's layer.", ask: /v1/config-secrets/db/pool, query: [read, revision], 200: json}
+    {id: openSecret, does: Read an entry with its secrets decrypted, needs: "The request also needs `read secret` on the entry's layer.", ask: /v1/config-secrets/db/pool, query: [read, revision], 200: json}
   GET /v1/config-proposals/<id>:
     {id: getConfigProposal, does: Show a proposal and its votes, ask: /v1/config-proposals/1, query: [read], 200: Proposal}
   POST /v1/config-releases:
@@ -136,7 +136,7 @@ configuration:
   POST /v1/config-rollbacks:
     {id: rollBackConfig, does: Revert entries to an earlier revision, needs: "The change needs `write config` on the path or prefix.", query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
   GET /v1/config-history:
-    {id: getConfigHistory, does: List the changes of the configuration, ask: "/v1/config-history?prefix=db/", query: [path, prefix, limit, before, readable, read], answer headers: [Parley-Filtered], 200: ConfigHistory}
+    {id: getConfigHistory, does: List the history of configuration changes, ask: "/v1/config-history?prefix=db/", query: [path, prefix, limit, before, readable, read], answer headers: [Parley-Filtered], 200: ConfigHistory}
   GET /v1/config-diff:
     {id: compareConfig, does: Compare two revisions, ask: "/v1/config-diff?prefix=db/&from=0", query: [prefix, from, to, readable, read], answer headers: [Parley-Filtered], 200: ConfigDifferences}
   GET /v1/config-watch:
@@ -148,7 +148,7 @@ configuration:
   GET /v1/config-schemas:
     {id: listConfigSchemas, does: List the schemas, query: [read], 200: ConfigSchemaList}
   DELETE /v1/config-schemas/<prefix>:
-    {id: deleteConfigSchema, does: Remove a schema, ask: /v1/config-schemas/db/port, query: [timeout, emergency], 204: none}
+    {id: deleteConfigSchema, does: Delete a schema, ask: /v1/config-schemas/db/port, query: [timeout, emergency], 204: none}
   POST /v1/config-acks:
     {id: reportConfig, does: Report which revision a client runs, query: [timeout], body: Report, example: {client: web-1, prefix: db/, revision: 1, status: applied}, 200: Report, 201: Report}
   GET /v1/config-acks:
@@ -164,9 +164,9 @@ configuration:
   GET /v1/config-instances/<application>:
     {id: listInstances, does: List the instances of an application, needs: "The request needs `read config` on the application's layer of each profile that it names, or else on all of its layers.", ask: "/v1/config-instances/orders?profiles=prod", query: [profiles, page, read], 200: InstancePage}
   GET /v1/config-trials:
-    {id: listTrials, does: List the roll-outs whose values a client gets, needs: "The request needs `read config` on the path or the whole prefix.", ask: "/v1/config-trials?prefix=db/&client=web-1", query: [path, prefix, client, revision, read], headers: [Parley-Client], 200: TrialList}
+    {id: listTrials, does: List the roll-outs that have reached a client, needs: "The request needs `read config` on the path or the whole prefix.", ask: "/v1/config-trials?prefix=db/&client=web-1", query: [path, prefix, client, revision, read], headers: [Parley-Client], 200: TrialList}
   POST /v1/config-trials:
-    {id: reportTrial, does: Report how an instance is doing with the value of a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], headers: [Parley-Client], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
+    {id: reportTrial, does: Report an instance's health during a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], headers: [Parley-Client], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
   GET /v1/config-rollouts/<id>:
     {id: getRollout, does: Show a roll-out, ask: /v1/config-rollouts/1, query: [status, limit, read], 200: Rollout}
   GET /v1/config-rollouts:
@@ -176,9 +176,9 @@ configuration:
   POST /v1/config-rollouts/<id>:continue:
     {id: continueRollout, does: Resume a paused roll-out, ask: "/v1/config-rollouts/1:continue", query: [comment, timeout, emergency], 200: Rollout}
   POST /v1/config-rollouts/<id>:finish:
-    {id: finishRollout, does: Give all clients the new value now, ask: "/v1/config-rollouts/1:finish", query: [comment, timeout, emergency], 200: Rollout}
+    {id: finishRollout, does: Finish a roll-out now and give all clients the new value, ask: "/v1/config-rollouts/1:finish", query: [comment, timeout, emergency], 200: Rollout}
   POST /v1/config-rollouts/<id>:abort:
-    {id: abortRollout, does: Give all clients the previous value, ask: "/v1/config-rollouts/1:abort", query: [comment, timeout], 200: Rollout}
+    {id: abortRollout, does: Abort a roll-out and revert all clients to the previous value, ask: "/v1/config-rollouts/1:abort", query: [comment, timeout], 200: Rollout}
   DELETE /v1/config/<path>:
     {id: deleteConfig, does: Delete an entry, ask: /v1/config/db/host, query: [change, comment], answer headers: [Parley-Deleted], 202: ConfigChanged, 204: none}
 
@@ -188,7 +188,7 @@ protections and reviews:
   GET /v1/config-protections:
     {id: listProtections, does: List the protections, query: [read], 200: ProtectionList}
   POST /v1/config-reviews:
-    {id: openReview, does: Request the approval of a change, needs: "The change needs `write config` on every path.", query: [quorum, timeout, unseal], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
+    {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path.", query: [quorum, timeout, unseal], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
   GET /v1/config-reviews:
     {id: listReviews, does: List the reviews, query: [state, read], 200: ReviewList}
   GET /v1/config-reviews/<id>:
@@ -228,17 +228,17 @@ processes:
   POST /v1/processes/<name>:migrate:
     {id: migrateProcess, does: Move a process to another node, ask: "/v1/processes/beat:migrate", query: [timeout], body: Migration, example: {node: n2}, 202: AtRevision}
   DELETE /v1/processes/<name>:
-    {id: deleteProcess, does: Remove a process, ask: /v1/processes/beat, query: [timeout], 204: none}
+    {id: deleteProcess, does: Delete a process, ask: /v1/processes/beat, query: [timeout], 204: none}
 
 ledgers:
   POST /v1/ledgers/<context>/entries:
-    {id: appendEntry, does: Append an entry, ask: /v1/ledgers/orders/entries, query: [timeout], body: NewEntry, example: {key: o-1, value: created}, 200: Appended, 201: Appended}
+    {id: appendEntry, does: Append an entry to a ledger, ask: /v1/ledgers/orders/entries, query: [timeout], body: NewEntry, example: {key: o-1, value: created}, 200: Appended, 201: Appended}
   GET /v1/ledgers/<context>/entries:
-    {id: listEntries, does: List the entries, ask: /v1/ledgers/orders/entries, query: [key, page, base64, read], 200: EntryPage}
+    {id: listEntries, does: List the entries of a ledger, ask: /v1/ledgers/orders/entries, query: [key, page, base64, read], 200: EntryPage}
   GET /v1/ledgers/<context>/entries/<sequence>:
-    {id: getEntry, does: Show an entry, ask: /v1/ledgers/orders/entries/1, query: [base64, read], 200: LedgerEntry}
+    {id: getEntry, does: Show a ledger entry, ask: /v1/ledgers/orders/entries/1, query: [base64, read], 200: LedgerEntry}
   GET /v1/ledgers/<context>/entries/<sequence>/proof:
-    {id: proveEntry, does: Prove that an entry is in the tree, ask: /v1/ledgers/orders/entries/1/proof, query: [read], 200: EntryProof}
+    {id: proveEntry, does: Prove that an entry is in the ledger's Merkle tree, ask: /v1/ledgers/orders/entries/1/proof, query: [read], 200: EntryProof}
   GET /v1/ledgers/<context>/root:
     {id: getLedgerRoot, does: Show the root hash of a ledger, ask: /v1/ledgers/orders/root, query: [read], 200: LedgerRoot}
   GET /v1/ledgers/<context>/watch:
@@ -290,7 +290,7 @@ cluster:
   GET /v1/openapi.json:
     {id: getDescription, does: Get the OpenAPI document, 200: json}
   GET /v1/status:
-    {id: getStatus, does: Show this node in detail, 200: Status}
+    {id: getStatus, does: Show the detailed status of this node, 200: Status}
   GET /v1/system:
     {id: getComponents, does: Show the components of this node, 200: Components}
   GET /v1/health:
@@ -322,15 +322,15 @@ cluster:
   GET /v1/hooks:
     {id: listHooks, does: List the hooks, query: [read], 200: HookList}
   DELETE /v1/hooks/<id>:
-    {id: deleteHook, does: Remove a hook, needs: "Users other than the owner need `manage hook` on the hook.", ask: /v1/hooks/pager, query: [timeout], 204: none}
+    {id: deleteHook, does: Delete a hook, needs: "Users other than the owner need `manage hook` on the hook.", ask: /v1/hooks/pager, query: [timeout], 204: none}
   DELETE /v1/members/<id>:
-    {id: removeMember, does: Remove a node that will not return, ask: /v1/members/n2, query: [timeout], 204: none}
+    {id: removeMember, does: Permanently remove a stopped node from the cluster, ask: /v1/members/n2, query: [timeout], 204: none}
   POST /v1/members/<id>:promote:
     {id: promoteMember, does: Make a node a voter in the embedded ZooKeeper, ask: "/v1/members/n1:promote", query: [timeout], 204: none}
   POST /v1/members/<id>:demote:
     {id: demoteMember, does: Remove a node from the voters, ask: "/v1/members/n1:demote", query: [timeout], 204: none}
   POST /v1/members/<id>:replace:
-    {id: replaceVoter, does: Move a vote to another node, ask: "/v1/members/n2:replace?by=n1", query: [by, timeout], 204: none}
+    {id: replaceVoter, does: Replace a voter with another node, ask: "/v1/members/n2:replace?by=n1", query: [by, timeout], 204: none}
   POST /v1/members/<id>:drain:
     {id: drainMember, does: Drain a node before it is stopped, ask: "/v1/members/n1:drain", 202: Draining}
   POST /v1/members/self:drain:
@@ -344,19 +344,19 @@ cluster:
 
 maintenance:
   GET /v1/root:
-    {id: getRoot, does: Show the root hash of the tree of revisions, query: [revision, read], 200: RevisionRoot}
+    {id: getRoot, does: Show the root hash of the Merkle tree of revisions, query: [revision, read], 200: RevisionRoot}
   GET /v1/proof:
-    {id: proveRevision, does: Prove that a revision is in the tree, needs: "The request needs `read cluster`, or `read key` on every key of the revision.", ask: "/v1/proof?revision=1", query: [revision, of, read], 200: RevisionProof}
+    {id: proveRevision, does: Prove that a revision is in the Merkle tree, needs: "The request needs `read cluster`, or `read key` on every key of the revision.", ask: "/v1/proof?revision=1", query: [revision, of, read], 200: RevisionProof}
   GET /v1/proof/consistency:
-    {id: proveConsistency, does: Prove that one tree extends an earlier one, ask: "/v1/proof/consistency?from=1&to=2", query: [from, to, read], 200: ConsistencyProof}
+    {id: proveConsistency, does: Prove that a Merkle tree extends an earlier one, ask: "/v1/proof/consistency?from=1&to=2", query: [from, to, read], 200: ConsistencyProof}
   GET /v1/digest:
     {id: getDigest, does: Show the digest of the live data, query: [range, revision, read], 200: Digest}
   POST /v1/scrub:
-    {id: scrub, does: Verify the tables of this node, 200: Scrub, 202: Scrub}
+    {id: scrub, does: Check this node's data files for corruption, 200: Scrub, 202: Scrub}
   GET /v1/scrub:
     {id: getScrub, does: Show the progress or result of the scrub, 200: Scrub}
   POST /v1/members/<id>/scrub:
-    {id: scrubMember, does: Verify the tables of a member, ask: /v1/members/n1/scrub, 200: Scrub, 202: Scrub}
+    {id: scrubMember, does: Check a member's data files for corruption, ask: /v1/members/n1/scrub, 200: Scrub, 202: Scrub}
   GET /v1/members/<id>/scrub:
     {id: getMemberScrub, does: Show the progress or result of a member's scrub, ask: /v1/members/n1/scrub, 200: Scrub}
   GET /v1/backup:
@@ -366,7 +366,7 @@ maintenance:
   POST /v1/restore:
     {id: restorePrefix, does: Revert a prefix to an earlier revision, needs: "The restore needs `write key` on the whole prefix.", query: [timeout], body: Restore, example: {prefix: app/, revision: 1}, 200: Restored}
   POST /v1/compact:
-    {id: compactHistory, does: Delete the history below a revision, query: [timeout], body: AtRevision, example: {revision: 2}, 200: Compacted}
+    {id: compactHistory, does: Delete the history before a revision, query: [timeout], body: AtRevision, example: {revision: 2}, 200: Compacted}
 
 access:
   PUT /v1/access/roles/<name>:
@@ -382,7 +382,7 @@ access:
   GET /v1/access/issuers:
     {id: listIssuers, does: List the issuers, query: [read], 200: IssuerList}
   DELETE /v1/access/issuers/<name>:
-    {id: deleteIssuer, does: Remove an issuer, needs: "Only the role `root` may remove an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], 204: none}
+    {id: deleteIssuer, does: Delete an issuer, needs: "Only the role `root` may delete an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], 204: none}
   PUT /v1/access/users/<name>:
     {id: putUser, does: Create or change a user, ask: /v1/access/users/orders, query: [timeout], body: UserWish, example: {roles: [app-orders]}, 200: AtRevision, 201: AtRevision}
   GET /v1/access/users/<name>:
@@ -390,25 +390,25 @@ access:
   GET /v1/access/users:
     {id: listUsers, does: List the users, query: [read], 200: UserList}
   POST /v1/access/tokens:
-    {id: makeToken, does: Create a token, needs: "A token for another user needs `manage access` on that user.", query: [timeout], body: TokenWish, example: {user: orders, ttl: 720h}, 201: NewToken}
+    {id: makeToken, does: Create a token, needs: "Creating a token for another user needs `manage access` on that user.", query: [timeout], body: TokenWish, example: {user: orders, ttl: 720h}, 201: NewToken}
   GET /v1/access/tokens:
     {id: listTokens, does: List the tokens, query: [read], 200: TokenList}
   DELETE /v1/access/tokens/<id>:
-    {id: endToken, does: Revoke a token, needs: "A token of another user needs `manage access`.", ask: /v1/access/tokens/1, query: [timeout], 204: none}
+    {id: endToken, does: Revoke a token, needs: "Revoking another user's token needs `manage access`.", ask: /v1/access/tokens/1, query: [timeout], 204: none}
   GET /v1/access/sign-in:
     {id: listSignInIssuers, does: List the issuers with which people can sign in, 200: SignInIssuerList}
   POST /v1/access/sign-in/<name>:
-    {id: beginSignIn, does: Begin a sign-in, ask: /v1/access/sign-in/corp, body: SignInRequest, example: {console_url: "https://parley.example"}, 200: SignInAttempt}
+    {id: beginSignIn, does: Start a sign-in, ask: /v1/access/sign-in/corp, body: SignInRequest, example: {console_url: "https://parley.example"}, 200: SignInAttempt}
   GET /v1/access/sign-in/<name>/callback:
     {id: returnFromIssuer, does: Pass an issuer's response on to the console, ask: /v1/access/sign-in/corp/callback, 302: none}
   POST /v1/access/sessions:
     {id: finishSignIn, does: Finish a sign-in, query: [timeout], body: SessionRequest, example: {attempt: Y29ycA.c2ln, response: "callback=corp&code=1&state=2"}, 201: NewSession}
   POST /v1/access/tickets:
-    {id: makeTicket, does: Create a ticket for a web page, 201: Ticket}
+    {id: makeTicket, does: Create a short-lived ticket with which a browser can open a stream, 201: Ticket}
   GET /v1/access/check:
-    {id: checkPermission, does: Check whether a user has a permission, needs: "A check of another user needs `read access` on that user.", ask: "/v1/access/check?permission=read%20key%20a", query: [user, permission, read], 200: Permitted}
+    {id: checkPermission, does: Check whether a user has a permission, needs: "Checking another user needs `read access` on that user.", ask: "/v1/access/check?permission=read%20key%20a", query: [user, permission, read], 200: Permitted}
   GET /v1/access/report:
-    {id: listRefusals, does: List the requests that this node would have refused, 200: Refusals}
+    {id: listRefusals, does: List the requests that this node would have refused if access control were enforced, 200: Refusals}
   DELETE /v1/access/report:
     {id: forgetRefusals, does: Clear the list of requests that this node would have refused, 204: none}
   GET /v1/audit:
@@ -416,10 +416,10 @@ access:
   GET /v1/members/<id>/audit:
     {id: searchMemberAuditLog, does: "Search a member's audit log, newest entry first", ask: "/v1/members/n1/audit?user=ann", query: [audit], 200: AuditPage}
   GET /v1/access:
-    {id: getAccess, does: Show the mode of access control and the caller, query: [read], 200: Access}
+    {id: getAccess, does: Show the access control mode and the current user, query: [read], 200: Access}
   DELETE /v1/access/users/<name>:
-    {id: deleteUser, does: Remove a user, ask: /v1/access/users/orders, query: [timeout], 204: none}
+    {id: deleteUser, does: Delete a user, ask: /v1/access/users/orders, query: [timeout], 204: none}
   DELETE /v1/access/roles/<name>:
-    {id: deleteRole, does: Remove a role, ask: /v1/access/roles/app-orders, query: [timeout], 204: none}
+    {id: deleteRole, does: Delete a role, ask: /v1/access/roles/app-orders, query: [timeout], 204: none}
   PUT /v1/access:
-    {id: setAccess, does: Set the mode of access control, query: [timeout], body: AccessMode, example: {mode: "off"}, 204: none}
+    {id: setAccess, does: Set the access control mode, query: [timeout], body: AccessMode, example: {mode: "off"}, 204: none}

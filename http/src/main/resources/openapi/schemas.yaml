@@ -26,26 +26,26 @@ lists:
 
 parameters:
   acks: [text, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
-  after: [text, "Continue after this point: the previous page's next, or a position"]
-  all: [boolean, "For members, include those that are away; for a delete, confirm that it covers all keys"]
+  after: [text, "Continue after this point: the field next of the previous page, or a position"]
+  all: [boolean, "For members, include those that are down; for a delete, confirm that it covers all keys"]
   applied: [text, "How many members must have applied the change: none (default), majority or all"]
-  as: [text, "The form of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
+  as: [text, "The format of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, "Encode all values in Base64"]
-  before: [text, "Continue before this point: the previous page's next, or a message id"]
-  by: [text, "The member that takes over the vote"]
+  before: [text, "Continue before this point: the field next of the previous page, or a message id"]
+  by: [text, "The member that replaces the voter"]
   category: [text, "Return only events of this category"]
   client: [text, "The name of a client; in a read of the configuration, optionally followed by its labels"]
-  comment: [text, "The reason for the change, for the history"]
+  comment: [text, "The reason for the change, which is recorded in the history"]
   consistency: [text, "linearizable (default), or stale to read this node's copy, which may lag"]
   contains: [text, "Return only keys whose name or value contains this text"]
   count_only: [boolean, "Return only the number of keys"]
   delimiter: [text, "Group the keys that share a prefix up to this delimiter into one item"]
   end: [text, "The end of the range, exclusive"]
   dry_run: [boolean, "Check the change without making it; this needs only read permission"]
-  effect: [boolean, "In a dry run, list the profiles of applications that would get other values"]
+  effect: [boolean, "In a dry run, list the applications and profiles whose values would change"]
   fail_if_exists: [boolean, "Refuse the request if the ledger exists"]
   filter: [text, "Deliver only put or only delete events"]
-  follow: [boolean, "With false, end the stream after the recent lines, with the event end"]
+  follow: [boolean, "If false, send only the recent lines, followed by an end event"]
   force: [boolean, "Attach the schema even if existing values violate it"]
   from: [text, "The revision or sequence number to start from"]
   initial: [boolean, "Send the current state first"]
@@ -56,7 +56,7 @@ parameters:
   lines: [integer, "How many recent lines to send first"]
   min_revision: [integer, Wait until this node has applied this revision]
   node: [text, "Select only this node"]
-  of: [integer, "The revision as of which the tree is taken"]
+  of: [integer, "Use the Merkle tree as it was at this revision"]
   path: [text, "Select only this entry"]
   permission: [text, "The permission to check, such as read key orders/*"]
   prefix: [text, "Select only names with this prefix"]
@@ -64,9 +64,9 @@ parameters:
   application: [text, "Select only the layers of this application and the shared layers"]
   profiles: [text, "Up to 8 profiles, separated by commas; in a read, later ones win (default: default)"]
   quorum: [text, "How many members must accept the change: majority (default), all or a number"]
-  refused: [boolean, "Return only requests that were answered with 401 or 403"]
+  refused: [boolean, "Return only requests that were refused with 401 or 403"]
   readable: [boolean, "Omit the paths that the user may not read, instead of refusing the request"]
-  relative: [boolean, "Leave out the prefix, and spell out lists and objects in properties and env"]
+  relative: [boolean, "Strip the prefix from names, and flatten lists and objects in the properties and env formats"]
   reverse: [boolean, "List in descending order"]
   revision: [integer, "Read the state as of this revision"]
   room: [text, The room to enter]
@@ -76,7 +76,7 @@ parameters:
   state: [text, "Return only items in this state"]
   status: [text, "Return only reports with this status"]
   tag: [text, "Return only processes with this tag"]
-  text: [text, "Return only entries whose method, route, objects, address or request id contain this text, in upper or lower case"]
+  text: [text, "Return only entries whose method, route, objects, address or request id contain this text, ignoring case"]
   timeout: [duration, "How long the request may wait, up to 60s (default 5s)"]
   to: [integer, "The revision to end at"]
   ttl: [duration, "The time to live"]
@@ -92,16 +92,16 @@ headers:
   If-None-Match: With *, write only if the object does not exist; with a revision, read only if the object has changed
   Idempotency-Key: Apply the write only once, however often it is sent; not supported for access tokens
   Last-Event-ID: Resume a stream after the event with this id
-  Parley-Author: The author of the write, for the history
+  Parley-Author: The author of the write, which is recorded in the history
   Parley-Client: The name and labels of the client that reads the configuration, such as web-17,zone=a
-  Parley-Session: A random name for this run of the client, which promises to keep reporting during roll-outs
+  Parley-Session: A random name for this run of the client; a client that sends this header must keep reporting during roll-outs
   Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7
   Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait"
   X-Config-Token: A token as Spring Cloud Config clients send it
 
 # Those in parentheses may be missing.
 answer headers:
-  (Age): [integer, How many seconds old a stale state may be]
+  (Age): [integer, The maximum age in seconds of the data in a stale read]
   ETag: [text, "The revision that last changed the object, or the digest of many configuration entries, in quotation marks"]
   (Idempotent-Replay): [boolean, The request was a retry and this is the original response]
   (Location): [text, The path of the created object]
@@ -110,12 +110,12 @@ answer headers:
   Parley-Create-Revision: [integer, The revision that created the object]
   (Parley-Deleted): [integer, "1 if the object was deleted, 0 if it did not exist"]
   (Parley-Lease): [text, The lease that the key is attached to]
-  Parley-Revision: [integer, The revision that the answer reflects]
+  Parley-Revision: [integer, The revision that the response reflects]
   Parley-Root: [text, The root hash of the ledger's Merkle tree]
   Parley-Version: [integer, The number of puts since the object was created]
   (Parley-Filtered): [boolean, "With readable, true if the user may not read the whole range"]
   (Parley-Rollouts): [text, "With Parley-Session, the ids of the roll-outs whose values the response contains, or none"]
-  (Preference-Applied): [text, How long the request could wait]
+  (Preference-Applied): [text, The wait time that the node accepted from the Prefer header]
   (Retry-After): [integer, How many seconds to wait before a retry]
 
 schemas:
