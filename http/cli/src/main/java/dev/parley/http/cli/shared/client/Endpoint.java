@@ -41,6 +41,7 @@ public final class Endpoint implements SharedJson {
     private static final String CERTIFICATE_FILE = "PARLEY_CERTIFICATE_FILE";
     private static final String KEY_FILE = "PARLEY_CERTIFICATE_KEY_FILE";
     private static final String PASSWORD_FILE = "PARLEY_CERTIFICATE_PASSWORD_FILE";
+    private static final String TOKEN_ADVICE = "Set " + AccessFile.VARIABLE + " to a file with a valid token.";
 
     @Option(
             names = "--endpoint",
@@ -291,7 +292,9 @@ public final class Endpoint implements SharedJson {
                     exitCode,
                     "HTTP " + status + "; the response has no error details, so it may have come from a proxy");
         }
-        return new CommandFailure(exitCode, FailureMessages.describe(status, problem), problem);
+        var failure = new CommandFailure(exitCode, FailureMessages.describe(status, problem), problem);
+        // A node's own explanation names an HTTP header, which the user of a command does not set.
+        return status == 401 && refusal.body().length > 0 ? failure.withAdvice(TOKEN_ADVICE) : failure;
     }
 
     /** Stands in for the body of a 401, which {@link java.net.HttpURLConnection} discards if the request had a body. */
@@ -303,8 +306,8 @@ public final class Endpoint implements SharedJson {
                 .put("status", type.status())
                 .put(
                         "detail",
-                        "The token is missing, has expired, was revoked, or belongs to another cluster. Set "
-                                + AccessFile.VARIABLE + " to a file with a valid token.")
+                        "The token is missing, has expired, was revoked, or belongs to another cluster. "
+                                + TOKEN_ADVICE)
                 .put("outcome", "not-applied");
     }
 

@@ -111,6 +111,8 @@ final class NodeRequestTest {
             assertTrue(err.toString().startsWith("parley: The token is missing, "), err.toString());
             assertTrue(err.toString().contains("Set PARLEY_ACCESS_FILE"), err.toString());
             assertEquals(List.of("POST 401"), asked);
+            assertEquals(ExitCode.FAILED, run(address(refusing), "kv", "get", "k"));
+            assertTrue(err.toString().contains("Set PARLEY_ACCESS_FILE"), "a read gets the same advice: " + err);
         } finally {
             refusing.stop(0);
         }
