@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 /**
  * Finds the last time that a pipeline wrote a layer, so that the console can warn that the next run may overwrite a manual change.
  *
- * <p>The history does not record which program made a change. A write counts as a pipeline's if it has the default comment of
- * {@code parley config apply}, or if its author is set up as a pipeline: bound to the claims of an issuer's tokens, exempt from reviews,
+ * <p>The history does not record which program made a change. A write counts as a pipeline's if its comment begins with
+ * {@link #COMMENT}, or if its author is set up as a pipeline: bound to the claims of an issuer's tokens, exempt from reviews,
  * or given the role {@code pipeline}.
  */
 public final class PipelineWrites {
@@ -89,7 +89,7 @@ public final class PipelineWrites {
                 .map(ConfigHistoryItem.Write.class::cast)
                 .max(Comparator.comparing(write -> write.source().isPresent()))
                 .filter(write -> write.source()
-                                .filter(source -> source.comment().equals(COMMENT))
+                                .filter(source -> source.comment().startsWith(COMMENT))
                                 .isPresent()
                         || isPipeline(write.author()));
     }

@@ -260,11 +260,12 @@ class SecretsTest {
             assertTrue(server.get("/spring/orders/prod").body().contains(SECRET));
             Path log = directory.resolve("audit.log");
             await().until(() -> Files.exists(log) && Files.readString(log).contains("read secret orders/prod/*"));
-            assertFalse(Files.readString(log).contains("/v1/config-seals"));
             server.post(
                     "/v1/config-seals",
                     "{\"from\":\"orders/prod/\",\"layer\":\"shop/prod/\",\"sealed\":" + stored + "}");
-            await().until(() -> Files.readString(log).contains("write config shop/prod/*"));
+            await().until(() -> Files.readAllLines(log).stream()
+                    .anyMatch(line ->
+                            line.contains("write config shop/prod/*") && line.contains("read secret orders/prod/*")));
             server.get("/v1/config-secrets/orders/prod/db/password");
             await().until(() -> Files.readString(log).contains("/v1/config-secrets/"));
             assertFalse(Files.readString(log).contains("/v1/config-apps"));

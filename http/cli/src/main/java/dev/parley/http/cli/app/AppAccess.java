@@ -10,6 +10,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.PermissionText;
+import dev.parley.store.access.Verb;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
@@ -168,9 +169,11 @@ final class AppAccess {
         return steps;
     }
 
-    /** After a rename, the user {@code orders.prod} has the role {@code app-shop.prod}. A person who was given the role is never deleted. */
+    /** Tells an application's own user from a person with its role. After a rename, {@code orders.prod} has the role {@code app-shop.prod}. */
     private boolean wasCreatedWith(String user, String role) {
-        return profileSuffix(role).isEmpty() ? user.equals(application) : user.endsWith(profileSuffix(role));
+        return profileSuffix(role).isEmpty()
+                ? roles.getOrDefault(role, List.of()).contains(new Permission(Verb.WRITE, AccessKind.KEY, range(user)))
+                : user.endsWith(profileSuffix(role));
     }
 
     /** A permission that stayed would apply to any future application of the same name. */

@@ -100,8 +100,8 @@ abstract class WholeAppCommand extends PlannedCommand {
 
     final AppAttachments readAttachments() {
         Map<String, JsonNode> protections = new TreeMap<>();
-        get("/v1/config-protections")
-                .json()
+        // An older node has no protections.
+        readUnless(404, "/v1/config-protections")
                 .path("items")
                 .valueStream()
                 .filter(item -> item.has("prefix"))
@@ -127,7 +127,7 @@ abstract class WholeAppCommand extends PlannedCommand {
 
     /** A hook runs as the user who last saved it, so only its owner should change it. */
     final void warnOfHooks() {
-        readIfAllowed("/v1/hooks")
+        readUnless(403, "/v1/hooks")
                 .path("hooks")
                 .valueStream()
                 .filter(hook -> (hook.path("prefix").asText() + "/").startsWith(application + "/"))
@@ -135,11 +135,11 @@ abstract class WholeAppCommand extends PlannedCommand {
                         + hook.path("prefix").asText() + "; update or delete it with parley hook"));
     }
 
-    private JsonNode readIfAllowed(String url) {
+    private JsonNode readUnless(int status, String url) {
         try {
             return get(url).json();
         } catch (CommandFailure failure) {
-            if (failure.status() != 403) {
+            if (failure.status() != status) {
                 throw failure;
             }
             return MissingNode.getInstance();

@@ -78,6 +78,14 @@ public final class ConfigCommands {
                 description = "Watch only the paths with this prefix. Default: all paths.")
         String prefix = "";
 
+        /** Starting over after a later refusal would repeat or miss changes. */
+        private boolean wasOpened;
+
+        @Override
+        protected void onWatchOpened() {
+            wasOpened = true;
+        }
+
         @Override
         public void run() {
             requireCount("--count", count);
@@ -85,7 +93,10 @@ public final class ConfigCommands {
             try {
                 watch(target);
             } catch (CommandFailure refusal) {
-                if (refusal.status() != 403 || form.isJson() || !seenBy.query().isEmpty()) {
+                if (wasOpened
+                        || refusal.status() != 403
+                        || form.isJson()
+                        || !seenBy.query().isEmpty()) {
                     throw refusal;
                 }
                 // This listing says that it is partial, or fails if the user may read nothing below the prefix.

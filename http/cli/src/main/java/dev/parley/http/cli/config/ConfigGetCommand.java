@@ -2,6 +2,7 @@ package dev.parley.http.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.ReaderWarnings;
+import dev.parley.http.cli.config.files.OpenedSecrets;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -94,8 +95,7 @@ public final class ConfigGetCommand extends AskingCommand {
                         && profiles.profiles().isEmpty()
                         && seenBy.query().isEmpty(),
                 "--secret takes the full path of one entry, such as orders/prod/db/password, without --app, --profile, --as, --relative or --client");
-        JsonNode value = get("/v1/config-secrets/" + Endpoint.encode(path) + query().replaceFirst("&", "?"))
-                .json();
+        JsonNode value = OpenedSecrets.open(this, path, query().replaceFirst("&", "?"));
         printText(value.isTextual() && !form.isJson() ? value.textValue() : value.toString());
     }
 

@@ -57,6 +57,13 @@ final class AppCommandsTest {
 
     @Test
     void aRenameKeepsTokensWorkingAndADeletionRevokesThem() {
+        admin("app new cart --out " + directory.resolve("writer"));
+        admin("config set cart/prod/n 1");
+        admin("app rename cart basket");
+        node.output("writer", "kv put cart/7 paid");
+        admin("app delete basket");
+        assertRefused("writer", "kv get cart/7", "401");
+
         admin("user put ann app-shop.prod");
         admin("app new store-api --out " + directory.resolve("neighbour"));
         node.output("neighbour", "config set store-api/prod/n 1");

@@ -31,8 +31,9 @@ public final class ApplyCommand extends FilesCommand {
             names = "--comment",
             converter = FreeText.class,
             paramLabel = "<text>",
-            description = "Record this reason in the history. Default: \"${DEFAULT-VALUE}\".")
-    String comment = PipelineWrites.COMMENT;
+            description = "Record this reason in the history. If it begins with \"" + PipelineWrites.COMMENT
+                    + "\", the console warns before manual changes to these layers.")
+    String comment = "";
 
     @Override
     public void run() {

@@ -130,7 +130,7 @@ public final class ConfigExportCommand extends AskingCommand {
         manifest.secrets()
                 .addAll(Maps.filterValues(OpenedSecrets.scalars(path, sealed), SealedText::occursIn)
                         .keySet());
-        return OpenedSecrets.open(this, path, revision);
+        return OpenedSecrets.open(this, path, "?revision=" + revision);
     }
 
     /** Files from an earlier export would bring deleted layers back. Hidden files, such as {@code .git}, do no harm. */

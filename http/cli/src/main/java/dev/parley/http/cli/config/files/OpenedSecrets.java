@@ -10,6 +10,7 @@ import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,7 @@ import java.util.function.BiFunction;
  * Seals the secrets of an export again, so that applying the export never stores them as plain text. The <em>location</em> of a secret is
  * the path of its entry, followed by the keys and indexes that lead to the secret inside the value.
  */
-final class OpenedSecrets {
+public final class OpenedSecrets {
     private OpenedSecrets() {}
 
     /** The scalars in a value by their locations. */
@@ -45,9 +46,17 @@ final class OpenedSecrets {
         return replacement.apply(location, value);
     }
 
-    static JsonNode open(AskingCommand command, String path, long revision) {
-        return command.get("/v1/config-secrets/" + Endpoint.encodeName(path) + "?revision=" + revision)
-                .json();
+    /** Reads an entry with its secrets opened. @param query encoded, with its question mark */
+    public static JsonNode open(AskingCommand command, String path, String query) {
+        try {
+            return command.get("/v1/config-secrets/" + Endpoint.encodeName(path) + query)
+                    .json();
+        } catch (CommandFailure failure) {
+            throw failure.status() == 404 && !failure.type().equals("no-such-path")
+                    ? failure.withMessage(
+                            "this node runs an older version of Parley, which cannot open a single secret; upgrade it first")
+                    : failure;
+        }
     }
 
     /** Each sealing gives a different text, so a secret that has not changed keeps the text that is stored at the revision. */
@@ -64,7 +73,7 @@ final class OpenedSecrets {
             Map<String, JsonNode> secrets = Maps.filterValues(scalars(path, value), SealedText::occursIn);
             if (LayerNames.isLayer(layer.prefix()) && secrets.keySet().stream().anyMatch(locations::contains)) {
                 sealed.putAll(secrets);
-                opened.putAll(scalars(path, open(command, path, revision)));
+                opened.putAll(scalars(path, open(command, path, "?revision=" + revision)));
             }
         });
         layer.replaceValues(value -> replace(layer.prefix() + value.path(), value.value(), (location, scalar) -> {

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
         description =
                 "Shows who changed what, when and why. The newest change comes first, and each line begins with the revision of its release, which parley config undo takes.")
 public final class ConfigHistoryCommand extends AskingCommand {
-    private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_WITH_SINCE = 10_000;
 
     @Option(
@@ -33,7 +32,7 @@ public final class ConfigHistoryCommand extends AskingCommand {
             paramLabel = "<count>",
             description =
                     "Print at most this many changes, without splitting a release. Default: 100, or 10,000 with --since.")
-    Optional<Integer> limit = Optional.empty();
+    int limit = 100;
 
     @Option(
             names = "--since",
@@ -65,7 +64,7 @@ public final class ConfigHistoryCommand extends AskingCommand {
 
     @Override
     public void run() {
-        int count = limit.orElse(since.isPresent() ? LIMIT_WITH_SINCE : LIMIT_DEFAULT);
+        int count = since.isPresent() && !hasOption("--limit") ? LIMIT_WITH_SINCE : limit;
         requireCount("--limit", count);
         List<JsonNode> items = merge(prefixes().stream().map(this::open).toList(), count);
         List<String> columns = new ArrayList<>(List.of("revision", "at", "type", "path", "author"));

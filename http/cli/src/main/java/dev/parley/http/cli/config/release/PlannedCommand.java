@@ -118,9 +118,18 @@ public abstract class PlannedCommand extends AskingCommand {
             }
             ObjectNode request =
                     Endpoint.JSON.createObjectNode().put("from", source).put("layer", target);
-            return post("/v1/config-seals", request.set("sealed", leaf.value()))
-                    .json()
-                    .path("sealed");
+            try {
+                return post("/v1/config-seals", request.set("sealed", leaf.value()))
+                        .json()
+                        .path("sealed");
+            } catch (CommandFailure failure) {
+                boolean isOlderNode =
+                        failure.problem().path("field").asText().equals("/from") && LayerNames.isLayer(source);
+                throw isOlderNode
+                        ? failure.withMessage(
+                                "this node runs an older version of Parley, which cannot seal a secret for another layer; upgrade it first")
+                        : failure;
+            }
         });
     }
 }

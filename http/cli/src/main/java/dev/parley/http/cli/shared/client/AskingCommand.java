@@ -79,6 +79,7 @@ public abstract class AskingCommand extends PrintingCommand {
         try (var notice = WaitNotice.start(terminal, "changes; press Ctrl-C to stop watching");
                 var feed = new ChangeFeed(endpoint.failover(terminal), path + "&prev")) {
             feed.open(Math.max(from, 0), RequestTimeouts.onePass(NodeRequest.ANSWERS_WITHIN));
+            onWatchOpened();
             while (left > 0) {
                 terminal.requireWritten();
                 JsonNode revision =
@@ -94,6 +95,9 @@ public abstract class AskingCommand extends PrintingCommand {
             throw FailureMessages.of(failure);
         }
     }
+
+    /** Called by {@link #follow} once a node has accepted the watch. */
+    protected void onWatchOpened() {}
 
     /** Tells a user at a terminal what a change did. Scripts get only the standard output. */
     public final void report(String sentence) {
