@@ -85,6 +85,7 @@ export function environmentsTab({ place, service, params, signal, go }) {
   }
 
   function draw(next) {
+    const isNewAddress = next !== params;
     params = next;
     onlyDifferences.checked = params.get('only') === 'differences';
     if (document.activeElement !== search) search.value = params.get('find') ?? '';
@@ -94,7 +95,9 @@ export function environmentsTab({ place, service, params, signal, go }) {
     refill(toggles, service.environments.map(({ profile }) =>
       h('button', { type: 'button', 'aria-pressed': String(shown.includes(profile)), onclick: () => toggle(profile) }, environmentName(profile))));
     if (requested !== selection()) values.reload();
-    drawTable();
+    // News about the instances changes only the headers, so that expanded values stay open.
+    if (isNewAddress) drawTable();
+    else result.querySelectorAll('th + th').forEach((header, index) => refill(header, [...columnHeader(service, columns[index]).childNodes]));
   }
 
   return { draw, reload: values.reload };

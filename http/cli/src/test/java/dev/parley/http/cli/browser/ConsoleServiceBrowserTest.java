@@ -139,7 +139,8 @@ final class ConsoleServiceBrowserTest {
         visit("services");
         follow("orders");
         assertThat(rows("Values by environment")).hasCount(3);
-        page.waitForCondition(() -> held.size() == 2);
+        page.waitForCondition(
+                () -> !held.isEmpty() && held.getLast().request().url().contains("/orders"));
         held.getLast().fulfill(new Route.FulfillOptions().setBody("{\"items\":[],\"unreachable\":[\"n3\"]}"));
         assertThat(page.getByRole(AriaRole.MAIN)).containsText("Node n3 did not respond");
     }
