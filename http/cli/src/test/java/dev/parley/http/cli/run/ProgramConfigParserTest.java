@@ -72,8 +72,8 @@ final class ProgramConfigParserTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                                   | {"a-b":"secret","a_b":"second"} | would both be called A_B
-        --reload x --check x       | {"a-b":"secret","a_b":"second"} | would both be called A_B
+                                   | {"a-b":"secret","a_b":"second"} | would both be named A_B
+        --reload x --check x       | {"a-b":"secret","a_b":"second"} | would both be named A_B
                                    | {"a":"secret\\u0000"}           | NUL
                                    | {"a":"secret\\u20ac"}           | encoding ISO-8859-1
         --file a.conf              | {"nginx/a;b":"secret"}          | not the name of an nginx directive
@@ -123,7 +123,7 @@ final class ProgramConfigParserTest {
         --once              | {"spring/x":1,"zones/eu-1":2}           | dashes of zones.eu-1, so Spring
         -- java -jar        | {"zones/eu-1":2}                        | dashes of zones.eu-1, so Spring
         -- node             | {"zones/eu-1":2}                        |
-        --file a.yml        | {"level/org/shop":2}                    | the file lacks level.org,
+        --file a.yml        | {"level/org/shop":2}                    | the file omits level.org,
         --file a.yml        | {"level":null}                          |
         --file a.properties | {"level/org/shop":2,"spring/a-b":1}     |
         """)
