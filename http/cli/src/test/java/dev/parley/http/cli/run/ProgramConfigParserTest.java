@@ -120,8 +120,8 @@ final class ProgramConfigParserTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         --file .env         | {"a":"\\\\\\\\host","b":"c:\\\\","c":"${x}"} | or ${...} in A, B, C;
         --file .env         | {"a":"c:\\\\d","b":"it's","c":"$x"}       |
-        --once              | {"spring/x":1,"zones/eu-1":2}           | dashes of zones.eu-1, so Spring
-        -- java -jar        | {"zones/eu-1":2}                        | dashes of zones.eu-1, so Spring
+        --once              | {"spring/x":1,"zones/eu-1":2}           | dashes in zones.eu-1, so Spring
+        -- java -jar        | {"zones/eu-1":2}                        | dashes in zones.eu-1, so Spring
         -- node             | {"zones/eu-1":2}                        |
         --file a.yml        | {"level/org/shop":2}                    | the file omits level.org,
         --file a.yml        | {"level":null}                          |
