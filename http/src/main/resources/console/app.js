@@ -172,7 +172,7 @@ async function refreshAccess() {
   if (access) setAccess(access);
   fill(navigation, allowedPages().map(({ name }) => links.get(name)));
   fill(who, accessMode() !== 'off' && (userName()
-    ? menu(userName(), [['Your tokens', () => visit('access?view=tokens')], ['Sign out', signOut]], { icon: 'user', kind: 'quiet' })
+    ? menu(userName(), [['Your tokens', () => visit('access?view=tokens')], ['Sign out', () => { declined = true; signOut(); }]], { icon: 'user', kind: 'quiet' })
     : button('Sign in', signInAndReload, { icon: 'user', kind: 'quiet' })));
   current.update = null;
   show();

@@ -51,8 +51,9 @@ export const promote = reportingErrors(async ({ app, profiles, from, to, names =
   const environments = profiles.filter((profile) => profile !== BASE);
   const writable = environments.filter((profile) => profile === to || maySome('write', 'config', layerOf(app, profile)));
   if (environments.length < 2 || !writable.length) throw new Error(`To promote values, ${app} needs two environments, and you need permission to change one of them.`);
-  const select = (all, chosen) => h('select', { onchange() { selected.clear(); draw(); } }, all.map((value) => h('option', { value, selected: value === chosen }, value)));
-  const target = select(writable, to ?? writable.findLast((profile) => profile !== from));
+  const select = (all, chosen) => h('select', { onchange: draw }, all.map((value) => h('option', { value, selected: value === chosen }, value)));
+  const following = from && environments.slice(environments.indexOf(from) + 1).find((profile) => writable.includes(profile));
+  const target = select(writable, to ?? following ?? writable.findLast((profile) => profile !== from));
   const source = select(environments, from ?? environments.findLast((profile) => profile !== target.value));
   const { entries: listed } = await readLayers(environments.flatMap((profile) => layersOf(app, profile)));
   const selected = new Set([...names, ...names.map(settingOf)]);
@@ -90,7 +91,9 @@ export const promote = reportingErrors(async ({ app, profiles, from, to, names =
       const { entries, prefixes, revision } = await readLayers([...layersOf(app, source.value), ...layersOf(app, target.value)]);
       const changes = await changesOf(candidates(entries, app, source.value, target.value).filter(isSelected), entries, layerOf(app, target.value));
       const title = `Promote from ${source.value} to ${target.value}`;
-      return confirmChange({ title, changes, prefixes, revision, delivery: { comment: title } });
+      // Work in the source environment goes on while a promotion waits, and must not invalidate it.
+      const guarded = prefixes.filter((prefix) => layersOf(app, target.value).includes(prefix));
+      return confirmChange({ title, changes, prefixes: guarded, revision, delivery: { comment: title } });
     },
   });
 });

@@ -12,4 +12,4 @@ export class FileFault extends Error {
 }
 
 /** For what the command line may read, but the console cannot promise to read the same way. */
-export const unsupported = (line, what) => new FileFault(line, `The console does not support ${what}. Use parley config apply instead`);
+export const unsupported = (line, what) => new FileFault(line, `The console does not support ${what}. Use parley config apply`);

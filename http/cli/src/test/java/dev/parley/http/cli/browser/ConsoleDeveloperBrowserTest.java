@@ -91,6 +91,7 @@ final class ConsoleDeveloperBrowserTest {
         deletingAnOverrideShowsTheInheritedValue();
         aPasswordIsRotatedInStages();
         anEditWarnsOfAPipelineAndSurvivesACancelledPreview();
+        anEnvironmentIsCreatedWithASecretFromAFile();
         everyOfferedPageOpens();
         assertEquals(List.of(), refusals);
         theConsoleEvaluatesPermissionsAsTheNodesDo();
@@ -193,7 +194,32 @@ final class ConsoleDeveloperBrowserTest {
         assertThat(field("Value")).hasValue("4");
     }
 
+    private void anEnvironmentIsCreatedWithASecretFromAFile() {
+        String key = "first line\nsecond line\n";
+        visit("services?service=orders");
+        click("New environment");
+        field("Environment").fill("test");
+        click("Add the first value");
+        field("Name").fill("tls.private-key");
+        assertThat(field("Type")).hasValue("secret");
+        Chromium.assertReadable(page);
+        field("Type").selectOption("Secret from a file");
+        field("File").setInputFiles(new FilePayload("key.pem", "text/plain", key.getBytes(StandardCharsets.UTF_8)));
+        click("Preview");
+        assertEffect("test", "tls.private-key", "not set", "sealed");
+        click("Publish");
+        assertThat(dialog()).hasCount(0);
+
+        assertEquals(
+                key,
+                get("/v1/config-apps/orders?profiles=test&secrets=open")
+                        .json()
+                        .path("tls.private-key")
+                        .asText());
+    }
+
     private void everyOfferedPageOpens() {
+        page.navigate("about:blank"); // An open page would poll with the former permissions.
         put("/v1/access/roles/developers", """
     {"permissions":["read config@staging orders/*","read key orders/*","read lock orders/*","read process orders/*",
                     "read chat orders/*","read ledger orders/*"]}""");

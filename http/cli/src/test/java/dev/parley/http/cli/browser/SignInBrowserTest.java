@@ -127,7 +127,7 @@ final class SignInBrowserTest {
                     asAdmin("config", "history", "orders/", "--json").output());
 
             Chromium.button(page, "ann@corp.example").click();
-            page.getByRole(AriaRole.MENUITEM).click();
+            page.getByText("Sign out").click();
             assertThat(Chromium.button(page, "Sign in with corp")).isVisible();
             Chromium.assertReadable(page);
             assertEquals(401, changeConfig(page, token).status());
