@@ -79,8 +79,11 @@ abstract class WholeAppCommand extends PlannedCommand {
     private Optional<String> connectedInstance() {
         String after = "";
         while (true) {
-            JsonNode page = get("/v1/config-instances/" + application + "?limit=1000" + after)
-                    .json();
+            JsonNode page = readUnless(404, "/v1/config-instances/" + application + "?limit=1000" + after);
+            if (page.isMissingNode()) {
+                return Optional.of("this node runs an older version of Parley, which cannot tell whether " + application
+                        + " has connected instances");
+            }
             for (JsonNode instance : page.path("items")) {
                 if (!instance.path("state").asText().equals("gone")) {
                     return Optional.of(application + " still has connected instances, such as "
