@@ -280,7 +280,8 @@ public final class Outcomes {
             case Outcome.QuotaExceeded quota -> QuotaAnswers.exceeded(quota);
             case Outcome.LockRefused lock -> LockAnswers.problem(lock, asked.command());
             case Outcome.AccessUnknown unknown -> AccessAnswers.unknown(unknown);
-            case Outcome.AccessRefused(String why) -> Problem.of(ProblemType.ACCESS_REFUSED, why);
+            case Outcome.AccessRefused(String why) ->
+                Problem.of(ProblemType.ACCESS_REFUSED, StoredReasons.explain(why));
             case Outcome.Denied(String missing) -> PermissionProblems.ofCommand(missing);
             case Outcome.MemberUnknown(String node) ->
                 Problem.of(ProblemType.NO_SUCH_MEMBER, "The cluster has no member " + node + ".");
@@ -299,7 +300,7 @@ public final class Outcomes {
                 Problem.of(
                         ProblemType.SUPERSEDED,
                         "The ledger " + ledger + " was changed by another request, and now has " + count + " entries.");
-            case Outcome.Superseded(String why) -> Problem.of(ProblemType.SUPERSEDED, why + ".");
+            case Outcome.Superseded(String why) -> Problem.of(ProblemType.SUPERSEDED, StoredReasons.explain(why) + ".");
         };
     }
 

@@ -31,15 +31,9 @@ public final class ProcessAnswers {
             case Outcome.ProcessUnknown(String name) -> noSuchProcess(name);
             case Outcome.ProcessImmovable(String name, String why) ->
                 Problem.of(
-                        ProblemType.PROCESS_IMMOVABLE, "Process " + name + " cannot be moved: " + explain(why) + ".");
+                        ProblemType.PROCESS_IMMOVABLE,
+                        "Process " + name + " cannot be moved: " + StoredReasons.explain(why) + ".");
         };
-    }
-
-    /** Outcomes are part of the replicated state, so the state machine's own wording can never change. */
-    private static String explain(String storedReason) {
-        return storedReason
-                .replace("only what runs once", "only a singleton")
-                .replace("is not there, or has not the labels", "is not running or lacks the required labels");
     }
 
     public static Problem noSuchProcess(String name) {
