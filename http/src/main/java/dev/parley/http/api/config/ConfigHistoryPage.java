@@ -5,12 +5,19 @@ import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.config.ConfigHistoryItem;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Version;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.Rollouts;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Writes one page of the configuration's history as JSON. A page never splits a revision. */
 final class ConfigHistoryPage {
@@ -21,6 +28,7 @@ final class ConfigHistoryPage {
     private final ReadableFilter filter;
     private final HistoryRedactor redactor;
     private final long limit;
+    private final Map<Long, Boolean> isReasonVisible = new HashMap<>();
     private int written;
 
     /** The {@code before} of the next page; 0 if there is none. */
@@ -78,10 +86,20 @@ final class ConfigHistoryPage {
     private void write(ConfigHistoryItem.RolloutStep step) {
         json.name("type").text("rollout").name("rollout").text(Long.toString(step.rollout()));
         json.name("state").text(RolloutJson.state(step.state())).name("stage").number(step.stage());
-        textUnlessEmpty("reason", step.reason());
+        if (!step.reason().isEmpty() && isReasonVisible.computeIfAbsent(step.rollout(), this::maySeeReason)) {
+            json.name("reason").text(step.reason());
+        }
         step.value().ifPresent(value -> writeValue(step, value));
         json.name("at").text(Times.format(step.atMillis()));
         step.clearance().ifPresent(clearance -> textUnlessEmpty("author", clearance.author()));
+    }
+
+    /** A reason can quote any value of its roll-out. The paths of a roll-out that is no longer kept are unknown. */
+    private boolean maySeeReason(long id) {
+        return filter.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL))
+                || Rollouts.find(state, id)
+                        .filter(rollout -> ConfigRolloutResource.mayRead(filter.caller(), rollout))
+                        .isPresent();
     }
 
     private void writeValue(ConfigHistoryItem item, Bytes value) {

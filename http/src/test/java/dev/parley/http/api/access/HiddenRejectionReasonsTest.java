@@ -46,7 +46,8 @@ class HiddenRejectionReasonsTest {
                     enforced.send(request, partialReader).json().findValuesAsText("reason"));
         }
         enforced.done(report(id, "web-2", "rejected", REASON));
-        for (String request : List.of("GET /v1/config-rollouts", "GET /v1/config-rollouts/" + id)) {
+        for (String request : List.of(
+                "GET /v1/config-rollouts", "GET /v1/config-rollouts/" + id, "GET /v1/config-history?prefix=orders/")) {
             assertTrue(enforced.done(request).toString().contains(REASON), request);
             assertFalse(enforced.send(request, partialReader).body().contains(REASON), request);
         }
