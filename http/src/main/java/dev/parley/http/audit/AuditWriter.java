@@ -37,7 +37,7 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditWriter.class);
 
     /** Entries that wait to be written. From half of it on requests are refused, because those under way need room. */
-    private static final int WAITING_MAX = 4_096;
+    static final int WAITING_MAX = (int) (MemoryBudget.AUDIT_QUEUE.bytes() / 512);
 
     /** As {@link #WAITING_MAX}, for entries that name long keys. Includes the entries that are being written. */
     private static final long WAITING_BYTES_MAX = MemoryBudget.AUDIT_QUEUE.bytes();

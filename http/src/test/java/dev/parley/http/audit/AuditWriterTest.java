@@ -31,7 +31,7 @@ final class AuditWriterTest {
     void aDiskThatFailsStopsNobodyAndTheLogSaysHowMuchIsMissing() throws IOException {
         Files.writeString(directory.resolve("audit"), "in the way");
         try (AuditWriter log = open(WhenFull.DROP)) {
-            for (int i = 0; i < 10_000; i++) {
+            for (int i = 0; i < 2 * AuditWriter.WAITING_MAX; i++) {
                 log.add(REQUEST);
             }
             assertTrue(log.hasRoom());
@@ -67,10 +67,10 @@ final class AuditWriterTest {
         Files.writeString(directory.resolve("audit"), "in the way");
         try (AuditWriter log = open(WhenFull.DROP)) {
             AuditEntry.Answered large = withLongKeys(200);
-            for (int i = 0; i < 1_000; i++) {
+            for (int i = 0; i < 2_000; i++) {
                 log.add(large);
             }
-            long dropped = 1_000 - MemoryBudget.AUDIT_QUEUE.bytes() / large.bytes();
+            long dropped = 2_000 - MemoryBudget.AUDIT_QUEUE.bytes() / large.bytes();
             assertEquals(dropped, log.dropped());
 
             Files.delete(directory.resolve("audit"));
@@ -86,7 +86,7 @@ final class AuditWriterTest {
     void aLogThatMustBeCompleteKeepsAdmittedRequestsBeyondTheSizeLimit() throws IOException {
         Files.writeString(directory.resolve("audit"), "in the way");
         try (AuditWriter log = open(WhenFull.REFUSE)) {
-            for (int i = 0; i < 200; i++) {
+            for (int i = 0; i < 2_000; i++) {
                 log.add(withLongKeys(200));
             }
             assertEquals(0, log.dropped());

@@ -80,8 +80,8 @@ public enum MemoryBudget {
     /** Output of all processes that waits to be written to disk. */
     PROCESS_OUTPUT(1, 4),
 
-    /** Audit entries that wait to be written to disk. */
-    AUDIT_QUEUE(2),
+    /** Audit entries that wait to be written to disk. A change makes every connected instance read its secrets at once. */
+    AUDIT_QUEUE(2, 2, 3, 32),
 
     /** Tickets that were used and have not expired yet. */
     USED_TICKETS(1, 2),
