@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import dev.parley.http.etcd.EtcdFailure;
 import dev.parley.http.message.HeapShare;
+import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
 import java.util.Optional;
 import java.util.Set;
@@ -35,8 +36,11 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
     private static final int SERVLET_BYTES = 13_000;
 
     private static final String EVENT_STREAM = "text/event-stream";
+    private static final String ETCD_WATCH = "/etcdserverpb.Watch/Watch";
+    private static final Set<String> ETCD_WAITS =
+            Set.of("/v3lockpb.Lock/Lock", "/v3electionpb.Election/Campaign", "/v3/lock/lock", "/v3/election/campaign");
     private static final Set<String> ETCD_STREAMS = Set.of(
-            "/etcdserverpb.Watch/Watch",
+            ETCD_WATCH,
             "/etcdserverpb.Lease/LeaseKeepAlive",
             "/v3electionpb.Election/Observe",
             "/v3/watch",
@@ -83,8 +87,9 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
         Problem full = HeapShare.tooManyConnections();
         if (isGrpc) {
             // etcd's clients reopen a stream only after UNAVAILABLE, which for a write would leave the outcome open.
-            EtcdFailure failure =
-                    isLongLived ? EtcdFailure.of(EtcdFailure.Code.UNAVAILABLE, full.detail()) : EtcdFailure.of(full);
+            EtcdFailure failure = ETCD_STREAMS.contains(path)
+                    ? EtcdFailure.of(EtcdFailure.Code.UNAVAILABLE, full.detail())
+                    : EtcdFailure.of(full);
             new GrpcWriter(request, response, nanos, status -> {}, () -> {}).finish(failure, callback);
         } else {
             errors.answer(request, response, callback, full);
@@ -118,10 +123,12 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
         }
         long bytes = isGrpc ? heapBytes(request) : SERVLET_BYTES;
         Optional<Runnable> memory = heap.tryReserve(bytes);
-        if (memory.isEmpty() && !isLongLived(path, request.getHeaders())) {
-            // A connected fleet reports all at once, so short requests may use the memory that is kept for bodies.
+        if (memory.isEmpty() && !path.equals(ETCD_WATCH)) {
+            // Connected clients must still renew leases and polls, so they may use memory meant for bodies.
             HeapShare.Part part = heap.part();
-            memory = part.take(bytes) ? Optional.of(part::close) : Optional.empty();
+            memory = part.hasRoom(JsonObject.BODY_BYTES_MAX + bytes) && part.take(bytes)
+                    ? Optional.of(part::close)
+                    : Optional.empty();
         }
         memory.ifPresent(release -> Request.addCompletionListener(request, failure -> release.run()));
         return memory.isPresent();
@@ -151,8 +158,13 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
                 || (headers.contains(HttpHeader.ACCEPT, EVENT_STREAM) && !path.endsWith("watch"));
     }
 
-    private static boolean isLongLived(String path, HttpFields headers) {
+    private boolean isLongLived(String path, HttpFields headers) {
         return isStreamWithThread(path, headers)
+                || ETCD_WAITS.contains(path)
+                || (path.endsWith("watch")
+                        && router.find(path)
+                                .filter(match -> match.route().events())
+                                .isPresent())
                 || headers.contains(HttpHeader.ACCEPT, EVENT_STREAM)
                 || headers.getValuesList("Prefer").stream().anyMatch(preference -> preference.contains("wait"));
     }

@@ -180,7 +180,7 @@ public final class ApplicationReads {
             try {
                 opened.put(entry, keys.openStored(layer.prefix(), json));
             } catch (SealingFailure failure) {
-                throw Problem.of(ProblemType.KEY_MISSING, path + " cannot be decrypted. " + failure.sentence());
+                throw Problem.of(ProblemType.KEY_MISSING, path + " cannot be opened. " + failure.sentence());
             }
         });
         return new ConfigLayer(layer.prefix(), opened);

@@ -46,7 +46,7 @@ public final class SecretKeyWarnings {
         } catch (StoreFailure unreadable) {
             return List.of("the restored secrets could not be checked: " + unreadable.getMessage());
         }
-        return needing(keys, "a node cannot decrypt the secrets unless its config.key-file contains that key");
+        return needing(keys, "a node cannot open the secrets unless its config.key-file contains that key");
     }
 
     private static List<String> needing(Collection<String> keys, String advice) {

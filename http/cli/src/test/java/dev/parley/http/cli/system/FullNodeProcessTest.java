@@ -40,7 +40,11 @@ class FullNodeProcessTest {
             fillWithLeases();
             BufferedReader firstWatch = send(WATCH, EVENTS, "");
             assertEquals("HTTP/1.1 200 OK", firstWatch.readLine());
+            BufferedReader connected = send("GET /livez", "Accept: */*", "");
+            Socket connection = sockets.getLast();
+            assertEquals("HTTP/1.1 200 OK", connected.readLine());
             fillWithWatches();
+            assertContains("node-full", request(WATCH, ""));
             // These sockets never send a request, and outnumber those that a full node accepts.
             for (int i = 0; i < 400; i++) {
                 sockets.add(new Socket("127.0.0.1", port));
@@ -52,6 +56,9 @@ class FullNodeProcessTest {
             assertContains("200 OK", request("GET /readyz", ""));
             assertContains("201 Created", request("PUT /v1/kv/greeting", "hello"));
             assertTrue(firstWatch.lines().anyMatch(line -> line.contains("hello")));
+            String poll = message("GET /v1/config/a", "Prefer: wait=1\r\nConnection: close", "");
+            connection.getOutputStream().write(poll.getBytes(US_ASCII));
+            assertContains("no-such-path", readAll(connected));
 
             request("DELETE /v1/kv?prefix=leased/3", "");
             assertContains("201 Created", request("POST /v1/leases", GRANT));
