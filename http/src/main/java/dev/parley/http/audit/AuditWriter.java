@@ -43,6 +43,7 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     private static final long WAITING_BYTES_MAX = MemoryBudget.AUDIT_QUEUE.bytes();
 
     private static final int WRITTEN_AT_ONCE_MAX = 256;
+    private static final long LINGER_MILLIS = 2;
     private static final long TRIED_AGAIN_AFTER_MILLIS = 500;
     private static final long CLOSED_WITHIN_MILLIS = 2_000;
     private static final long SAFE_WITHIN_MILLIS = 5_000;
@@ -199,6 +200,10 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
             while (closing.getCount() > 0 || writable && !waiting.isEmpty()) {
                 List<Waiting> next = new ArrayList<>();
                 next.add(waiting.take());
+                if (!isWaitedFor() && waiting.size() < WRITTEN_AT_ONCE_MAX) {
+                    // Under load, waking this thread for every line would cost more than writing the line.
+                    closing.await(LINGER_MILLIS, TimeUnit.MILLISECONDS);
+                }
                 waiting.drainTo(next, WRITTEN_AT_ONCE_MAX);
                 List<AuditEntry> entries = new ArrayList<>();
                 long lost = dropped.get();

@@ -228,6 +228,13 @@ public final class JsonWriter {
         return this;
     }
 
+    /** Writes a value that another writer has produced. Such a value has no line breaks, so it needs no scan. */
+    public JsonWriter rendered(byte[] json) {
+        separate();
+        raw(json);
+        return this;
+    }
+
     private void separate() {
         if (commaDue) {
             room(1);

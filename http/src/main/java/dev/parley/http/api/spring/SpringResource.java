@@ -162,7 +162,7 @@ public final class SpringResource implements Protocol {
                     .text(Long.toString(stack.revision()))
                     .name("state")
                     .nothing();
-            json.name("propertySources").json(sources);
+            json.name("propertySources").rendered(sources);
             return Answer.json(200, json.end());
         });
     }
