@@ -40,7 +40,7 @@ final class FuzzRequests {
             "/v1/config-apps/",
             "/v1/config-seals",
             "/v1/config-secrets",
-"/v1/config-secrets/a/b/c",
+            "/v1/config-secrets/a/b/c",
             "/v1/config-trials",
             "/v1/config-protections",
             "/v1/config-freezes",

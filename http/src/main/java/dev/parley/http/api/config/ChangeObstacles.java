@@ -1,28 +1,29 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
-import dev.parley.store.command.Outcome;
-import dev.parley.store.data.Key;
-import dev.parley.store.view.CommandNeeds;
-import dev.parley.store.access.Verb;
-import dev.parley.store.access.AccessKind;
-import java.util.stream.Stream;
-import dev.parley.store.config.ProtectionCheck;
-import dev.parley.store.access.Need;
-import java.util.Optional;
-import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.store.command.ConfigCommand;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.config.ProtectionCheck;
+import dev.parley.store.data.Key;
+import dev.parley.store.view.ApplicationSchemas;
+import dev.parley.store.view.CommandNeeds;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes the member {@code obstacles} of a dry run: why the caller could not make the change now, although the change is valid. */
 final class ChangeObstacles {
     private ChangeObstacles() {}
 
     static void write(JsonWriter json, Caller caller, OpenRead read, ConfigProposer.Request change) {
-        List<Key> paths = change.changes().stream().map(ConfigCommand.ConfigChange::path).toList();
+        List<Key> paths =
+                change.changes().stream().map(ConfigCommand.ConfigChange::path).toList();
         ProtectionCheck check = ProtectionCheck.ofPaths(read.view(), read.revision(), paths);
         json.name("obstacles").array();
         firstForbidden(caller, paths, change).ifPresent(path -> write(json, "permission-denied", path));

@@ -47,7 +47,8 @@ public final class ConfigDiffCommand extends AskingCommand {
             arity = "0..1",
             converter = OneLine.class,
             paramLabel = "<to>",
-            description = "The revision, prefix or profiles to compare with. Default for revisions: the current revision.")
+            description =
+                    "The revision, prefix or profiles to compare with. Default for revisions: the current revision.")
     String to = "";
 
     @Override

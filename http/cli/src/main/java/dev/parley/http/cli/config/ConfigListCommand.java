@@ -17,7 +17,10 @@ import picocli.CommandLine.Parameters;
         aliases = "ls",
         description = "Lists the paths of the entries. With --output, the values are printed too.")
 final class ConfigListCommand extends AskingCommand {
-    @Parameters(arity = "0..1", paramLabel = "<prefix>", description = "List only the paths with this prefix. Default: all paths.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "<prefix>",
+            description = "List only the paths with this prefix. Default: all paths.")
     String prefix = "";
 
     @Override

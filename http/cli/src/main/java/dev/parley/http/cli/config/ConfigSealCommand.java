@@ -9,8 +9,8 @@ import picocli.CommandLine.Parameters;
 /** {@code parley config seal}: turns a secret into text that can be committed to a repository. */
 @Command(
         name = "seal",
-        description =
-                "Encrypts a secret for use in a configuration file. Reads the secret from standard" + " input, seals it for one layer, and prints the sealed text. Nothing is stored.")
+        description = "Encrypts a secret for use in a configuration file. Reads the secret from standard"
+                + " input, seals it for one layer, and prints the sealed text. Nothing is stored.")
 public final class ConfigSealCommand extends AskingCommand {
     @Parameters(
             converter = OneLine.class,

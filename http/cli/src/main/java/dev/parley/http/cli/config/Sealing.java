@@ -37,7 +37,8 @@ final class Sealing {
     static NodeAnswer seal(AskingCommand command, Terminal terminal, String layer) {
         if (!LayerNames.isLayer(layer)) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "a secret must be stored in a layer, <application>/<profile>/, such as orders/prod/");
+                    ExitCode.USAGE,
+                    "a secret must be stored in a layer, <application>/<profile>/, such as orders/prod/");
         }
         String secret = readSecret(terminal);
         // A sealed text that is piped in from "config get" has the quotes of JSON.

@@ -10,7 +10,8 @@ public final class SeenBy {
             names = "--client",
             converter = OneLine.class,
             paramLabel = "<client>",
-            description = "Show the values that this instance gets during a roll-out. Give its name and labels, such" + " as web-1,zone=a.")
+            description = "Show the values that this instance gets during a roll-out. Give its name and labels, such"
+                    + " as web-1,zone=a.")
     String client = "";
 
     public String query() {

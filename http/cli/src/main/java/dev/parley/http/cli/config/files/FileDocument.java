@@ -85,7 +85,8 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
                 String path = prefix + PropertyNames.escape(member.getKey());
                 pathChars += path.length();
                 if (pathChars > PATH_CHARS_MAX) {
-                    throw diagnostics.error("the paths of the file's keys have more than " + PATH_CHARS_MAX + " characters in total");
+                    throw diagnostics.error(
+                            "the paths of the file's keys have more than " + PATH_CHARS_MAX + " characters in total");
                 }
                 if (member.getValue().isObject() && !member.getValue().isEmpty()) {
                     addMembers(path + "/", member.getValue(), into);

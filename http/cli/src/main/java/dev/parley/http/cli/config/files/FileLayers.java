@@ -81,8 +81,8 @@ public final class FileLayers {
         if (!prefix.isEmpty()
                 && !layer.isEmpty()
                 && layer.values().keySet().stream().allMatch(path -> path.startsWith(prefix))) {
-            diagnostics.warn(
-                    "the file's keys repeat the prefix " + prefix + "; export with --relative, or apply it with --to /");
+            diagnostics.warn("the file's keys repeat the prefix " + prefix
+                    + "; export with --relative, or apply it with --to /");
         }
         warnOfSharedName(layer, warnings);
         return layer;
@@ -114,12 +114,12 @@ public final class FileLayers {
             String prefix = LayerNames.prefix(each.application(), each.profile());
             ConfigFile other = previous.put(prefix, each.file());
             if (other != null && !other.differsOnlyInFormat(each.file())) {
-                throw new ConfigException(
-                        other.path() + " and " + each.file().path() + " would both fill " + prefix
-                                + ", and no rule says which one wins; "
-                                + (other.directory().equals(each.file().directory())
-                                        ? "merge them, or skip one with --exclude"
-                                        : "if their directories are named after profiles or applications," + " pass the parent directory with --folders profile or --folders" + " app"));
+                throw new ConfigException(other.path() + " and " + each.file().path() + " would both fill " + prefix
+                        + ", and no rule says which one wins; "
+                        + (other.directory().equals(each.file().directory())
+                                ? "merge them, or skip one with --exclude"
+                                : "if their directories are named after profiles or applications,"
+                                        + " pass the parent directory with --folders profile or --folders" + " app"));
             }
         }
     }
@@ -151,11 +151,13 @@ public final class FileLayers {
         String application = assigned.application();
         if (file.scope().application().isEmpty()
                 && (UNLIKELY_APPLICATION.matcher(application).matches() || profiles.contains(application))) {
-            warnings.accept(file.name() + " is read as the application " + application + "; to choose another application, add --app");
+            warnings.accept(file.name() + " is read as the application " + application
+                    + "; to choose another application, add --app");
         }
         String folder = String.valueOf(file.directory().getFileName());
         if (!assigned.isProfileFile() && file.scope().profile().isEmpty() && profiles.contains(folder)) {
-            warnings.accept(file.name() + " applies to every profile; if it is meant for " + folder + " only, pass the parent directory with --folders profile");
+            warnings.accept(file.name() + " applies to every profile; if it is meant for " + folder
+                    + " only, pass the parent directory with --folders profile");
         }
     }
 

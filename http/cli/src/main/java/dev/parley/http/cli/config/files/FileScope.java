@@ -85,7 +85,8 @@ public record FileScope(Optional<String> application, Optional<String> profile) 
         Stem parts = split(stem, profiles);
         String name = application.orElse(parts.base());
         if (!LayerNames.isApplication(name)) {
-            throw new ConfigException(file + ": the file name must begin with an application's name (" + LayerNames.RULE + "); name the application with --app, or a prefix with --to");
+            throw new ConfigException(file + ": the file name must begin with an application's name (" + LayerNames.RULE
+                    + "); name the application with --app, or a prefix with --to");
         }
         String ofFolder = profile.orElse(LayerNames.BASE);
         String ofName = parts.profile().orElse(ofFolder);

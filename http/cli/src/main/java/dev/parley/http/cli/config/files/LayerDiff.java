@@ -99,7 +99,9 @@ final class LayerDiff {
         throw refusal(
                 blocked.get(),
                 "cannot be stored beside " + files.prefix() + path
-                        + (isSealed ? ", which is sealed; delete that entry first" : "; delete that entry first, or run apply with --prune"));
+                        + (isSealed
+                                ? ", which is sealed; delete that entry first"
+                                : "; delete that entry first, or run apply with --prune"));
     }
 
     /** The files replace a list as a whole, but only add to a map whose keys are numbers. */

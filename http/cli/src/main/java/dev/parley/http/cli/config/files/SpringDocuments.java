@@ -124,7 +124,8 @@ final class SpringDocuments {
         }
         if (!document.valuesOf(ON_PLATFORM).isEmpty()) {
             diagnostics(document.file())
-                    .warn("a document with " + ON_PLATFORM + " is left out, because a layer cannot depend on the cloud platform");
+                    .warn("a document with " + ON_PLATFORM
+                            + " is left out, because a layer cannot depend on the cloud platform");
             return Optional.empty();
         }
         boolean isLegacy = !document.listOf(LEGACY_PROFILES).stream().allMatch(String::isEmpty);

@@ -37,7 +37,9 @@ final class StoredTypes {
                     item.from().filter(from -> from.isBoolean() || from.isNumber() || from.isArray());
             if (typed.isPresent()
                     && item.to().filter(StoredTypes::isUntypedText).isPresent()) {
-                warnings.accept(item.to().orElseThrow().file().name() + ": " + PlanReport.shown(item.path()) + " becomes a string, because its text is not a valid value of the stored type, " + typed.get().getNodeType().name().toLowerCase(Locale.ROOT));
+                warnings.accept(item.to().orElseThrow().file().name() + ": " + PlanReport.shown(item.path())
+                        + " becomes a string, because its text is not a valid value of the stored type, "
+                        + typed.get().getNodeType().name().toLowerCase(Locale.ROOT));
             }
         }
     }
