@@ -54,7 +54,7 @@ export const promote = reportingErrors(async ({ app, profiles, from, to, names =
   const select = (all, chosen) => h('select', { onchange: draw }, all.map((value) => h('option', { value, selected: value === chosen }, value)));
   const following = from && environments.slice(environments.indexOf(from) + 1).find((profile) => writable.includes(profile));
   const target = select(writable, to ?? following ?? writable.findLast((profile) => profile !== from));
-  const source = select(environments, from ?? environments.findLast((profile) => profile !== target.value));
+  const source = select(environments, from ?? environments[environments.indexOf(target.value) - 1] ?? environments[1]);
   const { entries: listed } = await readLayers(environments.flatMap((profile) => layersOf(app, profile)));
   const selected = new Set([...names, ...names.map(settingOf)]);
   const list = h('div.plan');

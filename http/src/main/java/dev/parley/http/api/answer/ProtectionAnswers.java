@@ -86,7 +86,7 @@ final class ProtectionAnswers {
         }
         return command instanceof RolloutCommand.SteerRollout
                 ? "The roll-out lacks the required approvals. Abort it and request a review."
-                : "The change needs a review.";
+                : "Another user must approve the change.";
     }
 
     private static String rolloutRule(Command command, Duration firstStageMin) {

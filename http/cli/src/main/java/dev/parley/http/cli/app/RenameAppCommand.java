@@ -68,7 +68,7 @@ final class RenameAppCommand extends WholeAppCommand {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "the application " + newName
-                            + " already exists; choose another name, or finish a rename with --keep by running: parley app delete "
+                            + " already exists, so choose another name; only if it is a copy that you made with --keep, finish the rename with: parley app delete "
                             + application);
         } else if (!keepsOld) {
             requireNoInstances(

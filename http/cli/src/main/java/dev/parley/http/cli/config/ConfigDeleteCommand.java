@@ -63,6 +63,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
                 .orElse("0"));
         if (deleted == 0) {
             mentionEntriesBelow(path.endsWith("/") ? path : path + "/");
+            PathHints.read(this, path).flatMap(PathHints::storedElsewhere).ifPresent(this::note);
         }
         return deleted;
     }
@@ -83,7 +84,11 @@ public final class ConfigDeleteCommand extends AskingCommand {
     private void defer() {
         ObjectNode release = release();
         if (release.path("changes").isEmpty()) {
-            throw new CommandFailure(ExitCode.FAILED, "there is nothing to delete at " + path);
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    PathHints.read(this, path)
+                            .flatMap(PathHints::storedElsewhere)
+                            .orElse("there is nothing to delete at " + path));
         }
         change.printResult(this, send(release));
     }

@@ -129,11 +129,16 @@ public final class ConfigGetCommand extends AskingCommand {
         try {
             return get("/v1/config/" + Endpoint.encode(path) + query().replaceFirst("&", "?"));
         } catch (CommandFailure failure) {
+            if (failure.status() != 404) {
+                throw failure;
+            }
             String below = path.endsWith("/") ? path : path + "/";
-            int entries =
-                    failure.status() == 404 ? readPrefix("flat", below).json().size() : 0;
+            int entries = readPrefix("flat", below).json().size();
             throw entries == 0
-                    ? failure
+                    ? PathHints.read(this, path)
+                            .flatMap(PathHints::storedElsewhere)
+                            .map(failure::withMessage)
+                            .orElse(failure)
                     : failure.withMessage("nothing is stored at " + path + " itself; to print the entries below it ("
                             + entries + "), run: parley config get " + below + " --as tree");
         }

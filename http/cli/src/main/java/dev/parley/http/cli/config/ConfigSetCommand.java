@@ -14,7 +14,6 @@ import dev.parley.http.cli.shared.terminal.OneLine;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,10 +100,17 @@ public final class ConfigSetCommand extends AskingCommand {
                             + text(value) + "\"'; nothing was changed")
                     : failure;
         }
-        if (isSecret && !form.isJson()) {
-            SealedText.layerOf(path).flatMap(this::otherSpelling).ifPresent(other -> terminal.err()
-                    .println("warning: " + other
-                            + " defines the same name and stays as it is; remove the old value there"));
+        if (!form.isJson()) {
+            PathHints.read(this, path).ifPresent(this::printHints);
+        }
+    }
+
+    private void printHints(PathHints hints) {
+        hints.otherSpelling()
+                .ifPresent(other -> note(
+                        "warning: " + other + " defines the same name and stays as it is; remove the old value there"));
+        if (hints.isOnlyEntry()) {
+            report(hints.layer() + " has no other entries; if you expected some, check its spelling");
         }
     }
 
@@ -123,15 +129,6 @@ public final class ConfigSetCommand extends AskingCommand {
 
     private NodeAnswer send(String method, String target, byte[] body, Map<String, String> headers) {
         return unseal.send(target, attempt -> change.send(attempt, url -> ask(method, url, body, headers)));
-    }
-
-    private Optional<String> otherSpelling(String layer) {
-        try {
-            return Sealing.overlapping(Sealing.entries(this, layer), path.substring(layer.length()))
-                    .map(layer::concat);
-        } catch (CommandFailure unreadable) {
-            return Optional.empty(); // The secret is stored, and a writer need not have the permission to read.
-        }
     }
 
     private byte[] value() {

@@ -61,6 +61,11 @@ public final class InstancesCommand extends AskingCommand {
         print(
                 instances.values(),
                 Listing.table(InstancesCommand::line, "client", "labels", "profiles", "last_seen", "state", "reason"));
+        if (instances.values().stream()
+                .anyMatch(instance -> instance.path("state").asText().equals("gone"))) {
+            note(
+                    "an instance that is gone has either stopped or reads only at startup, so it may still run an old configuration");
+        }
         if (!unreachable.isEmpty()) {
             terminal.err()
                     .println("the list may be incomplete, because these nodes did not respond: "

@@ -104,6 +104,20 @@ final class AppCommandsTest {
     }
 
     @Test
+    void aRequiredRolloutComesWithAWarningThatItNeedsInstances() {
+        admin("config protect --profile prod --staged");
+        String warning = "cannot finish without a running instance";
+
+        assertRefused("admin", "app delete shop", warning);
+        node.run("admin", "app rename shop store --review --stage zone=a:1h --plan")
+                .assertFails(ExitCode.OK, warning);
+        var emergency = node.run("admin", "app rename shop store --emergency now");
+        assertEquals(ExitCode.OK, emergency.exitCode(), emergency::errors);
+        assertFalse(emergency.errors().contains(warning));
+        assertRenamed();
+    }
+
+    @Test
     void connectedInstancesCanSwitchOneByOne() throws IOException {
         String read = "/v1/config-apps/shop?profiles=prod&client=web-1";
         String etag =

@@ -74,10 +74,18 @@ public final class ConfigHistoryCommand extends AskingCommand {
                 .forEach(columns::add);
         columns.addAll(List.of("comment", "state", "value"));
         print(items, Listing.table(ConfigHistoryCommand::line, columns.toArray(String[]::new)));
-        application
-                .filter(name -> items.stream()
-                        .noneMatch(item -> item.path("path").asText().startsWith(name + "/")))
-                .ifPresent(name -> note("this part of the history has no changes below " + name + "/"));
+        application.ifPresent(name -> noteUnchanged(name, items));
+    }
+
+    /** A mistyped name still has the history of the layers that it would inherit, which looks like a complete answer. */
+    private void noteUnchanged(String name, List<JsonNode> items) {
+        Stream<String> ownPrefixes = profiles.isEmpty()
+                ? Stream.of(name + "/")
+                : profiles.stream().map(profile -> LayerNames.prefix(name, profile));
+        ownPrefixes
+                .filter(own -> items.stream()
+                        .noneMatch(item -> item.path("path").asText().startsWith(own)))
+                .forEach(own -> note("this part of the history has no changes below " + own));
     }
 
     private List<String> prefixes() {

@@ -16,6 +16,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,6 +58,11 @@ public abstract class PlannedCommand extends AskingCommand {
     protected final boolean check(ReleasePlan plan, List<String> steps) {
         PlanEffect effect = plan.isEmpty() ? PlanEffect.UNKNOWN : PlanEffect.ofDryRun(url -> send(url, plan.body()));
         effect.warnings().forEach(this::warn);
+        if (!change.isEmergency()
+                && effect.obstacles().stream()
+                        .anyMatch(obstacle -> obstacle.type().equals("needs-rollout"))) {
+            requiredRolloutWarning().ifPresent(this::warn);
+        }
         List<Obstacle> obstacles = effect.obstacles().stream()
                 .filter(obstacle -> !obstacle.isClearedBy(change))
                 .toList();
@@ -72,6 +78,11 @@ public abstract class PlannedCommand extends AskingCommand {
             confirmation.require(terminal, () -> plan.text(effect, steps) + "\nMake these changes?");
         }
         return true;
+    }
+
+    /** What the user should know before starting the roll-out that a protection requires. */
+    protected Optional<String> requiredRolloutWarning() {
+        return Optional.empty();
     }
 
     /** @param defaultComment for the history, unless the user gave a comment */

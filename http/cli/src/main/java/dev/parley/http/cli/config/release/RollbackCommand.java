@@ -58,6 +58,12 @@ public final class RollbackCommand extends RevertingCommand {
     private long revisionAtTime() {
         HistoryCursor history = HistoryCursor.open(this, scope() + "=" + Endpoint.encode(path));
         Instant time = history.resolve(point, "the second argument must be a revision,");
+        if (history.revision() == 0) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "'" + path + "' has no history; check its spelling"
+                            + (isPrefix() ? "" : ", and end a prefix with /"));
+        }
         for (long revision = history.revision();
                 revision > 0 && revision >= history.completeSince();
                 revision = history.revision()) {
@@ -69,10 +75,7 @@ public final class RollbackCommand extends RevertingCommand {
         // Reverting to the time before the first change would delete everything, which is rarely what was meant.
         throw new CommandFailure(
                 ExitCode.FAILED,
-                "the history of '" + path + "' does not go back to " + time
-                        + (isPrefix()
-                                ? "; choose a later time or a revision"
-                                : "; if you meant a prefix, end it with /"));
+                "the history of '" + path + "' does not go back to " + time + "; choose a later time or a revision");
     }
 
     /** The node computes the changes, so the user needs no permission to read them. */

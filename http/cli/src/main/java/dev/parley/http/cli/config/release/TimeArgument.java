@@ -5,6 +5,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -19,11 +20,15 @@ final class TimeArgument {
 
     /** @param now what an age is counted back from */
     static Optional<Instant> parse(String argument, Instant now, ZoneId localZone) {
-        Optional<Duration> age = Durations.parse(argument.strip());
+        Optional<Duration> age = age(argument.strip());
         String text = argument.strip().toUpperCase(Locale.ROOT).replace(' ', 'T');
         try {
             if (age.isPresent()) {
                 return age.map(now::minus);
+            }
+            if (text.matches("[0-9]{2}:[0-9:]+")) {
+                return Optional.of(
+                        now.atZone(localZone).with(LocalTime.parse(text)).toInstant());
             }
             return Optional.of(
                     text.contains("T")
@@ -34,5 +39,11 @@ final class TimeArgument {
         } catch (DateTimeException malformed) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<Duration> age(String text) {
+        return text.endsWith("w")
+                ? Durations.parse(text.replace('w', 'd')).map(days -> days.multipliedBy(7))
+                : Durations.parse(text);
     }
 }

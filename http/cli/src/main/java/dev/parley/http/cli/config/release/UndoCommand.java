@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -65,21 +66,41 @@ public final class UndoCommand extends RevertingCommand {
         if (items.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,
-                    "revision " + revision + " changed no entry" + (prefix.isEmpty() ? "" : " below " + prefix)
-                            + " that you may read; parley config history lists the releases");
+                    rolloutAdvice(Long.toString(revision))
+                            .map(advice -> revision + " is the id of a roll-out" + advice)
+                            .orElse("revision " + revision + " changed no entry"
+                                    + (prefix.isEmpty() ? "" : " below " + prefix)
+                                    + " that you may read; parley config history lists the releases"));
         }
         if (items.getFirst().has("rollout")) {
             String id = items.getFirst().path("rollout").asText();
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "revision " + revision + " is a step of roll-out " + id
-                            + "; undo the revision at which the roll-out finished, or if it is still running, run: parley config rollout abort "
-                            + id);
+                            + rolloutAdvice(id).orElse("; undo the revision at which the roll-out finished"));
         }
         if (page.header("Parley-Filtered").isPresent()) {
             warn("if the release also changed paths that you may not read, those keep their values");
         }
         return items.stream().map(item -> item.path("path").asText()).toList();
+    }
+
+    /** Says how to revert a roll-out, as the end of a sentence. Empty if the user can see no such roll-out. */
+    private Optional<String> rolloutAdvice(String id) {
+        try {
+            JsonNode rollout = get("/v1/config-rollouts/" + id).json();
+            return Optional.of(
+                    switch (rollout.path("state").asText()) {
+                        case "finished" ->
+                            ", which has finished; to revert its release, run: parley config undo "
+                                    + rollout.path("revision") + (prefix.isEmpty() ? "" : " --prefix " + prefix);
+                        case "running", "paused" ->
+                            ", which is still under way; to revert it, run: parley config rollout abort " + id;
+                        default -> ", which has already been reverted";
+                    });
+        } catch (CommandFailure unknown) {
+            return Optional.empty();
+        }
     }
 
     /** Leaves out the entries that already have their earlier value again, so that a second run changes nothing. */

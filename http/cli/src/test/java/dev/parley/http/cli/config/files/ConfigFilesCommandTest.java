@@ -368,7 +368,7 @@ final class ConfigFilesCommandTest {
         server.put("/v1/config/a/prod/k", "true");
         failsWithoutAChange(
                 1,
-                "a/prod/k: $: boolean found, integer expected; --force",
+                "a/prod/k: $: boolean found, integer expected; use --force",
                 "schema",
                 "set",
                 "a/",

@@ -126,6 +126,50 @@ final class ReleaseCommandsTest {
     }
 
     @Test
+    void undoSaysHowToRevertARollout() {
+        String start = "config set shop/live/n 1 --stage zone=a:1h";
+        String aborted = admin(start);
+        assertRefused("dev", "config undo " + aborted, "parley config rollout abort " + aborted);
+        admin("config rollout abort " + aborted);
+        assertRefused("dev", "config undo " + aborted, "already been reverted");
+
+        String finished = admin(start);
+        String step = revisionOfLastChange();
+        admin("config rollout finish " + finished);
+        String undo = "config undo " + revisionOfLastChange();
+        assertRefused("dev", "config undo " + finished, undo);
+        assertRefused("dev", "config undo " + step, undo);
+        admin(undo);
+        assertEquals("", admin("config list shop/"));
+    }
+
+    private String revisionOfLastChange() {
+        return admin("config history --limit 1").split("  ", 2)[0];
+    }
+
+    @Test
+    void mistypedNamesArePointedOut() throws IOException {
+        admin("config unprotect --profile prod");
+        admin("config set shop/_base/n 1");
+        admin("config set shop/live/db/pool 1");
+
+        assertRefused("dev", "config get shop/live/db.pool", "shop/live/db/pool defines");
+        assertNotes("dev", "config delete shop/live/db.pool", "shop/live/db/pool defines");
+        assertRefused("dev", "config delete shop/live/db.pool --review", "shop/live/db/pool defines");
+        assertNotes("dev", "config set shop/live/db.pool 2", "shop/live/db/pool defines");
+        assertNotes("dev", "config history --app shop --profile liev", "no changes below shop/liev/");
+        assertRefused("dev", "config rollback shop/liev/ 1h", "check its spelling");
+        node.runAtTerminal("dev", "config set shpo/live/n 1", "")
+                .assertFails(ExitCode.OK, "shpo/live/ has no other entries");
+        CommandRun correct = node.runAtTerminal("dev", "config set shop/live/n 1", "");
+        assertEquals("changed shop/live/n in revision " + correct.output(), correct.errors());
+
+        node.addLimitedUser("writer", "write config shop/*");
+        node.output("writer", "config set shop/live/n 2");
+        assertEquals("2", admin("config get shop/live/n"));
+    }
+
+    @Test
     void undoDoesNotRevealAValueThatWasSealedLater() {
         admin("config set shop/live/pin \"planted\"");
         String undo = "config undo " + admin("config set shop/live/pin --secret");

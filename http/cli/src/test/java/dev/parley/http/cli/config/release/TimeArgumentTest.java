@@ -17,6 +17,10 @@ final class TimeArgumentTest {
         "2026-03-01T14:30:05-05:00,2026-03-01T19:30:05Z",
         "2026-02-30,refused",
         "-1h,refused",
+        "1w,2026-03-03T12:00:00Z",
+        "09:30,2026-03-10T08:30:00Z",
+        "25:00,refused",
+        "w,refused",
         "yesterday,refused",
         "'',refused"
     })

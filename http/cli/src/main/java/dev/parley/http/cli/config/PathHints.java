@@ -1,0 +1,42 @@
+package dev.parley.http.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.config.files.PlanReport;
+import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import java.util.Optional;
+
+/**
+ * Detects a mistyped path by comparing it with the rest of its layer. The console and the plans show the entry {@code db/pool} as
+ * {@code db.pool}, so people often type that spelling.
+ *
+ * @param entry the path relative to the layer
+ */
+record PathHints(String layer, String entry, JsonNode entries) {
+    /** Empty if the path is not in a layer, or if the layer cannot be read. A missing hint must not fail a command. */
+    static Optional<PathHints> read(AskingCommand command, String path) {
+        try {
+            return SealedText.layerOf(path)
+                    .map(layer ->
+                            new PathHints(layer, path.substring(layer.length()), Sealing.entries(command, layer)));
+        } catch (CommandFailure unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    Optional<String> otherSpelling() {
+        return Sealing.overlapping(entries, entry).map(other -> PlanReport.shown(layer + other));
+    }
+
+    /** Explains where the value is, for a path that has no entry. */
+    Optional<String> storedElsewhere() {
+        return otherSpelling()
+                .map(other ->
+                        "nothing is stored at " + layer + entry + ", but the entry " + other + " defines that name");
+    }
+
+    boolean isOnlyEntry() {
+        return entries.size() == (entries.has(entry) ? 1 : 0);
+    }
+}
