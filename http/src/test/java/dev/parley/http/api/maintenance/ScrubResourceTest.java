@@ -144,7 +144,8 @@ class ScrubResourceTest {
         node.replica().submit(Submission.of(another), Duration.ofSeconds(10));
         await().until(() -> membersShown() == 2); // what a view shows comes a little after the answer
         scrub();
-        assertEquals(List.of(files.id() + " a scrub found 1.table: the page's checksum does not match"), given);
+        assertEquals(
+                List.of(files.id() + " a scrub found damage in 1.table: the page's checksum does not match"), given);
     }
 
     private int membersShown() {
