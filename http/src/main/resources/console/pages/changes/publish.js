@@ -1,9 +1,10 @@
 // Publishes entries that were edited by path, as JSON texts.
 import { h } from '../../lib/dom.js';
 import { parseJson } from '../../lib/json.js';
+import { mayAll } from '../../lib/permissions.js';
 import { pathsText } from '../config/cells.js';
 import { diffWithoutSecrets, sealsMore } from '../config/sealed.js';
-import { readEntry } from '../config/stored.js';
+import { readEntry, readPrefixes } from '../config/stored.js';
 import { confirmChange } from './confirm.js';
 
 /** The edits that the user has collected for one release, by path. */
@@ -25,13 +26,16 @@ function lineDiff(path, before, after) {
  * @returns as `confirmChange`. @throws Problem
  */
 export async function publish(edits, options = {}) {
+  // A header can guard only one entry. Several are guarded from a revision that is read before their values, so no change goes unnoticed.
+  const prefixes = edits.length > 1 ? edits.map(({ path }) => path).filter((path) => mayAll('read', 'config', path)) : [];
+  const { revision } = await readPrefixes(prefixes.slice(0, 1));
   const now = await Promise.all(edits.map(({ path }) => readEntry(path)));
   const overtaken = edits.filter(({ before }, index) => before && before.revision !== now[index].revision).map(({ path }) => path);
   const condition = now[0].revision ? { 'If-Match': `"${now[0].revision}"` } : { 'If-None-Match': '*' };
   const done = await confirmChange({
     title: edits.length > 1 ? `Publish ${edits.length} values` : `${edits[0].text === null ? 'Delete' : 'Publish'} ${edits[0].path}`,
     changes: edits.map(({ path, text }, index) => ({ path, before: now[index].revision ? parseJson(now[index].text) : undefined, after: parseValue(text) })),
-    headers: edits.length > 1 ? {} : condition,
+    headers: edits.length > 1 ? {} : condition, prefixes, revision,
     warnings: overtaken.length ? [`Somebody changed ${pathsText(overtaken)} while you were editing. “Before” shows their version.`] : [],
     details: edits.map(({ path, text }, index) => lineDiff(path, now[index].text, text)),
     ...options,

@@ -424,6 +424,35 @@ final class ConsoleBrowserTest {
     }
 
     @Test
+    @DisplayName("a collected release does not overwrite a change that was made after its preview")
+    void aCollectedReleaseOverwritesNothingUnseen() {
+        others("PUT", "/v1/config/collected/first", "1");
+        others("PUT", "/v1/config/collected/second", "1");
+        visit("config?view=values&find=collected/");
+        for (String name : List.of("first", "second")) {
+            page.getByRole(AriaRole.OPTION, new Page.GetByRoleOptions().setName(name))
+                    .click();
+            assertThat(page.locator("header.title")).containsText(name);
+            button("Edit").click();
+            value().fill("2");
+            button("Add to release").click();
+        }
+        button("Publish the release (2)…").click();
+        assertThat(dialog()).containsText("The dry run passed");
+
+        others("PUT", "/v1/config/collected/second", "3");
+        button("Publish").click();
+        assertThat(dialog()).containsText("Somebody changed the configuration after this preview was made");
+        assertEquals("3", read("/v1/config/collected/second"));
+
+        button("Cancel").click();
+        button("Publish the release (2)…").click();
+        button("Publish").click();
+        assertThat(page.getByText("Published as revision")).isVisible();
+        assertEquals("2", read("/v1/config/collected/second"));
+    }
+
+    @Test
     @DisplayName("editing a prefix as YAML changes only what was edited, keeps secrets, and overwrites nothing unseen")
     void aPrefixIsEditedAsYaml() {
         others("PUT", "/v1/config/billing/prod/limits", "{\"day\":1.50}");
