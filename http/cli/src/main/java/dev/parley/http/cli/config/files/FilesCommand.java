@@ -45,6 +45,12 @@ abstract class FilesCommand extends AskingCommand {
         if (files.isEmpty()) {
             throw options.nothingFound();
         }
+        // The manifest lists secrets by their original paths, so they would not be sealed anywhere else.
+        if ((options.to.isPresent() || options.application.isPresent())
+                && !options.manifest().secrets().isEmpty()) {
+            throw usageError(
+                    "--to and --app cannot be used with an export that was made with --open-secrets, because its secrets would be stored as plain text; apply it without these options, and then use parley config promote or parley app rename");
+        }
         var stored = new StoredEntries(
                 this::readEntries, files.layers().size() + files.schemas().size());
         List<LayerDiff> diffs = new ArrayList<>();

@@ -127,6 +127,7 @@ final class ConfigExportTest {
                     "set shop/_base/v 1.10",
                     "set shop/test/a~b null",
                     "set shop/test/password --secret",
+                    "set application/test/token --secret",
                     "set shop/prod/db {\"keys\":[1,\"" + sealed + "\"]}",
                     "set shop/_schema {\"required\":[\"v\"]}",
                     "schema set shop/*/v {\"type\":\"number\"}")) {
@@ -138,6 +139,11 @@ final class ConfigExportTest {
             assertEquals("db:\n  keys: [1,\"" + (opensSecrets ? "hunter2" : sealed) + "\"]\n", Files.readString(file));
             run(source, "export " + directory).assertFails(ExitCode.USAGE, "is not empty");
 
+            if (opensSecrets) {
+                run(target, "apply --app cart " + directory.resolve("application-test.yml"))
+                        .assertFails(ExitCode.USAGE, "stored as plain text");
+                run(target, "apply --to cart/prod/ " + file).assertFails(ExitCode.USAGE, "stored as plain text");
+            }
             run(target, "apply " + file).output();
             assertEquals("shop/prod/db\n", run(target, "list").output());
             run(target, "apply " + directory).output();
