@@ -48,8 +48,16 @@ final class RenameAppCommand extends WholeAppCommand {
             return;
         }
         // The new name is protected and readable before it has entries. Roles may have changed during the question.
-        take(readAttachments().copies(newName));
-        publish(plan, (keepsOld ? "Copy " : "Rename ") + application + " to " + newName);
+        List<AppStep> copies = readAttachments().copies(newName);
+        take(copies);
+        try {
+            publish(plan, (keepsOld ? "Copy " : "Rename ") + application + " to " + newName);
+        } catch (CommandFailure failure) {
+            throw copies.isEmpty()
+                    ? failure
+                    : failure.withAdvice("The roles, schemas and protections that were copied to " + newName
+                            + " remain in effect. Fix the cause, and repeat the command to continue.");
+        }
         if (!keepsOld) {
             cleanUp(plan, false);
         }

@@ -11,6 +11,7 @@ import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.http.cli.shared.terminal.StreamKind;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -100,7 +101,8 @@ public final class ConfigSetCommand extends AskingCommand {
                             + text(value) + "\"'; nothing was changed")
                     : failure;
         }
-        if (!form.isJson()) {
+        // A script may only have permission to write, and each refused read would be recorded in the audit log.
+        if (!form.isJson() && terminal.errKind() == StreamKind.TERMINAL) {
             PathHints.read(this, path).ifPresent(this::printHints);
         }
     }

@@ -72,12 +72,14 @@ final class AppCommandsTest {
         node.runAtTerminal("admin", "app delete shop", "n\n").assertFails(ExitCode.FAILED, "delete the user shop.prod");
         assertEquals(before, node.server().revision());
 
+        assertRefused(
+                "admin", "app rename shop store --comment " + "x".repeat(2_000), "copied to store remain in effect");
         admin("app rename shop store");
-        admin("app rename shop store");
+        assertEquals("", admin("app rename shop store"));
         assertRenamed();
 
         admin("app delete store");
-        admin("app delete store");
+        assertEquals("", admin("app delete store"));
         assertEquals("store-api/prod/n", admin("config list store"));
         assertEquals("", admin("config schema list"));
         assertRefused("instance", "config list", "401");

@@ -89,10 +89,13 @@ public abstract class PlannedCommand extends AskingCommand {
     protected final void publish(ReleasePlan plan, String defaultComment) {
         if (plan.isEmpty()) {
             note("no entry needs to change");
+            ObjectNode result = Endpoint.JSON.createObjectNode();
+            if (printsRevisionIfUnchanged()) {
+                result.put("revision", plan.revision());
+            }
+            result.putArray("paths");
             // A script would mistake a revision for the id of a roll-out or review.
-            if (!change.isDeferred() || form.isJson()) {
-                ObjectNode result = Endpoint.JSON.createObjectNode().put("revision", plan.revision());
-                result.putArray("paths");
+            if (form.isJson() || (printsRevisionIfUnchanged() && !change.isDeferred())) {
                 print(withWarnings(result), Long.toString(plan.revision()));
             }
             return;
@@ -102,6 +105,11 @@ public abstract class PlannedCommand extends AskingCommand {
                 (ObjectNode) change.send(change.url(), url -> send(url, body)).json();
         print(withWarnings(result), change.result(result));
         note(change.outcome(result));
+    }
+
+    /** The current revision may be somebody else's release, which a script could then pass to {@code undo}. */
+    boolean printsRevisionIfUnchanged() {
+        return false;
     }
 
     private ObjectNode withWarnings(ObjectNode json) {

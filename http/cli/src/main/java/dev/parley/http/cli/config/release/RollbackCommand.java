@@ -47,6 +47,12 @@ public final class RollbackCommand extends RevertingCommand {
                 "Roll back to revision " + revision);
     }
 
+    /** Existing scripts expect a revision from every rollback. */
+    @Override
+    boolean printsRevisionIfUnchanged() {
+        return true;
+    }
+
     private boolean isPrefix() {
         return path.isEmpty() || path.endsWith("/");
     }

@@ -72,7 +72,8 @@ final class ReleaseCommandsTest {
         String revision = admin(PROMOTE + "db/pool hosts");
 
         assertEquals("{\"db\":{\"pool\":5,\"url\":\"l\"},\"hosts\":[1]}", admin("config get shop/live/ --relative"));
-        assertEquals(revision, admin(PROMOTE + "db.pool hosts"));
+        assertEquals("", admin(PROMOTE + "db.pool hosts"));
+        assertEquals(revision, revisionOfLastChange());
     }
 
     @Test
@@ -122,7 +123,9 @@ final class ReleaseCommandsTest {
         String undone = admin("config undo " + release);
 
         assertEquals("{\"changed\":1,\"deleted\":1,\"later\":3}", admin("config get shop/live/ --relative"));
-        assertEquals(undone, admin("config undo " + release));
+        assertEquals("", admin("config undo " + release));
+        assertFalse(admin("config undo --json " + release).contains("revision"));
+        assertEquals(undone, admin("config rollback shop/ " + timeOfLastChange()));
     }
 
     @Test
@@ -156,7 +159,9 @@ final class ReleaseCommandsTest {
         assertRefused("dev", "config get shop/live/db.pool", "shop/live/db/pool defines");
         assertNotes("dev", "config delete shop/live/db.pool", "shop/live/db/pool defines");
         assertRefused("dev", "config delete shop/live/db.pool --review", "shop/live/db/pool defines");
-        assertNotes("dev", "config set shop/live/db.pool 2", "shop/live/db/pool defines");
+        node.runAtTerminal("dev", "config set shop/live/db.pool 2", "")
+                .assertFails(ExitCode.OK, "shop/live/db/pool defines");
+        assertEquals("", node.run("dev", "config set shop/live/db.pool 3").errors());
         assertNotes("dev", "config history --app shop --profile liev", "no changes below shop/liev/");
         assertRefused("dev", "config rollback shop/liev/ 1h", "check its spelling");
         node.runAtTerminal("dev", "config set shpo/live/n 1", "")
