@@ -134,6 +134,20 @@ record ExportManifest(
         return new FileSet(List.copyOf(layers.values()), files.schemas(), files.skipped());
     }
 
+    /** A secret that is missing may have been moved, and would be stored as plain text at its new path. */
+    void requireSecretsIn(FileSet files) {
+        SortedSet<String> missing = new TreeSet<>(secrets);
+        for (FileLayer layer : files.layers()) {
+            layer.entries()
+                    .forEach((path, value) -> missing.removeAll(
+                            OpenedSecrets.scalars(layer.prefix() + path, value).keySet()));
+        }
+        if (!missing.isEmpty()) {
+            throw new ConfigException(NAME + " lists the secret " + missing.first()
+                    + ", which no file contains; if you moved or deleted the secret, update that list");
+        }
+    }
+
     /** Groups entries by up to two leading segments of their paths, and makes the paths relative. */
     static Map<String, Map<String, JsonNode>> byPrefix(Map<String, JsonNode> entries) {
         Map<String, Map<String, JsonNode>> groups = new TreeMap<>();

@@ -135,7 +135,13 @@ final class FileOptions {
                 .toList();
         SpringDocuments documents = new SpringDocuments(known, skipDocuments, loader, warnings);
         if (to.isEmpty() || files.isEmpty()) {
-            return manifest.complete(FileSet.of(files, finder.skipped(), documents, warnings));
+            FileSet all = manifest.complete(FileSet.of(files, finder.skipped(), documents, warnings));
+            if (application.isEmpty()
+                    && excludes.isEmpty()
+                    && arguments.stream().allMatch(Files::isDirectory)) {
+                manifest.requireSecretsIn(all);
+            }
+            return all;
         }
         return new FileSet(
                 List.of(FileLayers.below(prefix(), files.getFirst(), documents, warnings)), Map.of(), List.of());

@@ -163,6 +163,8 @@ final class ConfigExportTest {
             }
             if (opensSecrets) {
                 assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+                Files.move(file, directory.resolve("cart-prod.yml"));
+                run(target, "apply " + directory).assertFails(ExitCode.USAGE, "which no file contains");
             }
             Files.writeString(directory.resolve(ExportManifest.NAME), ExportManifest.INCOMPLETE);
             run(target, "apply " + directory).assertFails(ExitCode.USAGE, "interrupted");
