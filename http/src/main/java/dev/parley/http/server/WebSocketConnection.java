@@ -79,7 +79,7 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
             close(asked.code(), asked.reason());
         } catch (RuntimeException fault) {
             LOG.atError().setCause(fault).log("Closed a WebSocket because a message could not be handled.");
-            close(WebSocketClosing.FAULT, "internal error");
+            close(WebSocketClosing.FAULT, "the node had an internal error; see the node's log");
         }
     }
 

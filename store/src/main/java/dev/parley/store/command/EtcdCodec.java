@@ -135,7 +135,8 @@ final class EtcdCodec {
                 return constant;
             }
         }
-        throw new Malformed("unknown enum code " + code);
+        throw new Malformed(
+                "a stored etcd transaction has the unknown option " + code + ", so the log entry is damaged");
     }
 
     static void write(BinaryWriter out, EtcdTransactionDone done) {

@@ -58,7 +58,8 @@ public final class VersionCodec {
                 in.expectEnd();
                 yield new Version.Tombstone(modRevision);
             }
-            default -> throw new Malformed("a stored version is neither a value nor a tombstone");
+            default ->
+                throw new Malformed("the stored data is damaged: a version of a key is neither a value nor a deletion");
         };
     }
 

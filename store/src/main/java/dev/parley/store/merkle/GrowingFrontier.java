@@ -30,7 +30,8 @@ public final class GrowingFrontier {
     /** Appends a whole subtree of {@code 2^level} leaves, see {@link Frontier#append}. */
     List<Hash> append(Hasher hasher, int level, Hash top) {
         if ((count & ((1L << level) - 1)) != 0) {
-            throw new IllegalArgumentException("a subtree of level " + level + " cannot follow " + count + " leaves");
+            throw new IllegalArgumentException("the hash tree of the history is inconsistent: a subtree of level "
+                    + level + " cannot follow " + count + " leaves");
         }
         long nodes = count >>> level;
         count += 1L << level;
