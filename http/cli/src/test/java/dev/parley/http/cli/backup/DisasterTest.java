@@ -79,7 +79,7 @@ final class DisasterTest {
                         == 204);
         write(1);
         Map<String, String> joined = joining(4, 1);
-        long revision = status(1).path("revision").asLong();
+        long revision = revision(1);
 
         stop(1);
         assertTrue(recover(1).contains("the last revision is " + revision));
@@ -127,7 +127,7 @@ final class DisasterTest {
         start(2, peers(2));
         awaitReady(2);
         stop(3);
-        long common = status(1).path("revision").asLong();
+        long common = revision(1);
         write(1);
         stopAll();
         putCopyBack(2);
@@ -324,7 +324,7 @@ final class DisasterTest {
         start(1, Map.of());
         awaitReady(1);
         write(1);
-        long confirmed = status(1).path("revision").asLong();
+        long confirmed = revision(1);
         Path mark = data(1).resolve("identity/committed");
         byte[] earlierMark = Files.readAllBytes(mark);
         write(1);
@@ -455,6 +455,11 @@ final class DisasterTest {
     private void awaitThreeVoters(int node) {
         ParleyProcess.await(
                 "three voters", () -> status(node).at("/voters/live").asInt() == 3);
+    }
+
+    /** The status is refreshed periodically, so its revision can lag behind an acknowledged write. */
+    private long revision(int node) {
+        return json(node, "/v1/kv?prefix=k&limit=1").required("revision").asLong();
     }
 
     private JsonNode status(int node) {
