@@ -61,8 +61,9 @@ final class ConsoleDeveloperBrowserTest {
         put("/v1/config/billing/prod/pool", "5");
         put("/v1/config/payroll/prod/pool", "5");
         put("/v1/config/orders/staging/http", "{\"timeout\":15,\"proxy\":\"staging.example\"}");
+        node.addLimitedUser("pipeline", "read config *", "write config *");
         node.output(
-                "admin",
+                "pipeline",
                 "config apply " + Files.writeString(directory.resolve("orders.yml"), "retries: 3")
                         + " --to orders/_base/");
         node.output("admin", "config set orders/staging/maps/token --secret");
@@ -186,7 +187,7 @@ final class ConsoleDeveloperBrowserTest {
     private void anEditWarnsOfAPipelineAndSurvivesACancelledPreview() {
         visit("services?service=orders");
         choose("retries in Base", "Edit…");
-        assertThat(dialog()).containsText("A pipeline (admin) last wrote orders/_base/");
+        assertThat(dialog()).containsText("A pipeline (pipeline) last wrote orders/_base/");
         field("Value").fill("4");
         click("Preview");
         assertEffect("prod, staging, default", "retries", "3", "4");
