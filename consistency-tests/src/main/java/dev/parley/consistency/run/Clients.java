@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -22,6 +23,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Clients {
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMillis(50);
+    private static final Duration EVIDENCE_WAIT_MAX = Duration.ofSeconds(30);
     private static final int READ_ATTEMPTS = 10;
 
     private final Workload workload;
@@ -32,6 +34,7 @@ public final class Clients {
     private final AtomicLong begun = new AtomicLong();
     private final AtomicLong acknowledged = new AtomicLong();
     private final List<Thread> threads = new ArrayList<>();
+    private final Map<String, Boolean> hasSucceeded = new ConcurrentHashMap<>();
     private int starts;
     private volatile boolean stopped;
 
@@ -51,8 +54,15 @@ public final class Clients {
     public void work(BooleanSupplier pending) throws InterruptedException {
         long end = System.nanoTime() + plan.time().toNanos();
         long last = end + Math.max(plan.time().toNanos(), TestContext.READY_WITHIN.toNanos());
-        start(() -> System.nanoTime() - end < 0 || pending.getAsBoolean() && System.nanoTime() - last < 0);
+        start(() -> System.nanoTime() - end < 0
+                || pending.getAsBoolean() && System.nanoTime() - last < 0
+                || lacksEvidence() && System.nanoTime() - end < EVIDENCE_WAIT_MAX.toNanos());
         join();
+    }
+
+    /** On a busy machine, faults can keep the majority down for all of a short run, which would then have no verdict. */
+    private boolean lacksEvidence() {
+        return !plan.faults().isEmpty() && hasSucceeded.containsValue(false);
     }
 
     /** Works in the background until {@link #stop}. */
@@ -126,6 +136,7 @@ public final class Clients {
         recorder.record(name, Type.INVOKE, call.f(), call.key(), call.value(), where);
         Completion completion = call.perform().apply(node).with("node", Json.of(node.name()));
         recorder.record(name, completion.type(), call.f(), call.key(), completion.value(), completion.fields());
+        hasSucceeded.merge(call.f(), completion.type() == Type.OK, Boolean::logicalOr);
         if (completion.type() == Type.OK) {
             acknowledged.incrementAndGet();
         }
