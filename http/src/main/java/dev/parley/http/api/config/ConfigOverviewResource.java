@@ -87,7 +87,7 @@ public final class ConfigOverviewResource implements Resource {
         }
     }
 
-    /** Includes the shared layers. An application can run in every shared profile, so its own layers for those count even if empty. */
+    /** Returns the application's own layers and the shared ones. A profile with only shared values also gets an empty layer of its own. */
     private static Stream<String> layersOf(String application, Caller caller, OpenRead read, LayerActivity activity) {
         Stream<String> inherited = layersBelow(LayerNames.SHARED + "/", read, activity)
                 .filter(layer -> caller.may(toRead(layer)))
