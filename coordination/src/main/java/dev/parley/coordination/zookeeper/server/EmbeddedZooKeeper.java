@@ -247,7 +247,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
             var storage = new DurableSnapLog(wanted.dataDir(), disk, listener);
             Server begun = standalone
                     ? StandaloneServer.start(wanted, storage)
-                    : QuorumMember.start(wanted, storage, memberships, quorumCheck);
+                    : QuorumMember.start(wanted, storage, memberships, quorumCheck, this::memberDied);
             starting.set(false);
             if (!failures.isEmpty()) {
                 begun.close();
@@ -286,6 +286,12 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private void exitRequested(int code) {
         if (!diskFull.get()) {
             fault("exit code " + code);
+        }
+    }
+
+    private void memberDied() {
+        if (!diskFull.get()) {
+            fault("its main thread ended unexpectedly");
         }
     }
 

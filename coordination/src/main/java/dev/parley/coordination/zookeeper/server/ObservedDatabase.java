@@ -27,6 +27,7 @@ final class ObservedDatabase extends ShortCommitLog {
     private final Map<RequestId, Consumer<DataTree.ProcessTxnResult>> expected = new ConcurrentHashMap<>();
 
     private volatile LongConsumer loadListener = zxid -> {};
+    private volatile Runnable beforeReplay = () -> {};
 
     ObservedDatabase(FileTxnSnapLog storage) {
         super(storage);
@@ -35,6 +36,17 @@ final class ObservedDatabase extends ShortCommitLog {
     /** @param listener is given the last zxid whenever the database has been read from the disk */
     void onLoad(LongConsumer listener) {
         loadListener = listener;
+    }
+
+    /** @param task runs before a server that has stopped serving applies the rest of its transaction log */
+    void beforeReplay(Runnable task) {
+        beforeReplay = task;
+    }
+
+    @Override
+    public long fastForwardDataBase() throws IOException {
+        beforeReplay.run();
+        return super.fastForwardDataBase();
     }
 
     @Override

@@ -34,6 +34,7 @@ final class QuorumMember implements Server {
 
     private final Main main;
     private final Thread thread;
+    private volatile boolean closing;
 
     private QuorumMember(Main main, Thread thread) {
         this.main = main;
@@ -164,9 +165,17 @@ final class QuorumMember implements Server {
         }
     }
 
-    /** Takes over {@code storage}. */
+    /**
+     * Takes over {@code storage}.
+     *
+     * @param onDeath runs if the server ends without having been closed, which ZooKeeper merely logs
+     */
     static QuorumMember start(
-            EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships, QuorumCheck quorumCheck) {
+            EmbeddedConfig config,
+            DurableSnapLog storage,
+            MembershipStore memberships,
+            QuorumCheck quorumCheck,
+            Runnable onDeath) {
         QuorumPeerConfig parsed = new QuorumPeerConfig();
         try {
             parsed.parseProperties(properties(config));
@@ -176,11 +185,17 @@ final class QuorumMember implements Server {
             throw new IllegalArgumentException("ZooKeeper rejected its settings: " + invalid.getMessage(), invalid);
         }
         Main main = new Main(config, storage, memberships, quorumCheck);
-        Thread thread =
-                Thread.ofPlatform().name("zookeeper-" + config.myId()).daemon().start(() -> main.run(parsed));
+        var threads = new MemberThreads(config.myId());
+        main.database.beforeReplay(threads::awaitCommitProcessor);
+        Thread thread = threads.start(() -> main.run(parsed));
         QuorumMember member = new QuorumMember(main, thread);
         member.awaitStart();
-        Thread.ofVirtual().name("zookeeper-election-" + config.myId()).start(member::connectAnewWhileAlone);
+        Thread.ofVirtual().name("zookeeper-election-" + config.myId()).start(() -> {
+            member.connectAnewWhileAlone();
+            if (!thread.isAlive() && !member.closing) {
+                onDeath.run();
+            }
+        });
         return member;
     }
 
@@ -271,6 +286,7 @@ final class QuorumMember implements Server {
 
     @Override
     public void close() {
+        closing = true;
         QuorumPeer peer = main.peer.get();
         if (peer != null) {
             peer.shutdown();

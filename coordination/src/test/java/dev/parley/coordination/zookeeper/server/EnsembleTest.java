@@ -19,10 +19,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +128,64 @@ final class EnsembleTest {
         allowed.set(true);
         awaitServing(3);
         assertEquals(EmbeddedZooKeeper.Mode.LEADER, running.get(elected.get()).mode());
+    }
+
+    /** After a pause, a follower finds many commits in its socket, directly followed by the end of the connection. */
+    @Test
+    void aFollowerThatLosesItsLeaderWhileApplyingATransactionRejoins() throws Exception {
+        int leader = memberIn(EmbeddedZooKeeper.Mode.LEADER);
+        // With only two members left, a write succeeds only after the follower has logged it.
+        stop(memberIn(EmbeddedZooKeeper.Mode.FOLLOWER));
+        EmbeddedZooKeeper follower = running.get(memberIn(EmbeddedZooKeeper.Mode.FOLLOWER));
+        var applying = new CountDownLatch(1);
+        var resume = new Semaphore(0);
+        try (EnsembleConnection client = TestConnections.open(follower.connectString())) {
+            Op create = Op.create("/slow", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            follower.serving()
+                    .orElseThrow()
+                    .submit(client.handle().getSessionId(), client.ids(), List.of(create), outcome -> {
+                        applying.countDown();
+                        resume.acquireUninterruptibly();
+                    });
+            assertTrue(applying.await(1, TimeUnit.MINUTES));
+            EmbeddedZooKeeperTest.write(running.get(leader), "logged", 5);
+            stop(leader);
+            // The follower gets time to replay its log, which it must not do yet.
+            Thread.sleep(1_000);
+            resume.release();
+        }
+
+        start(leader, false);
+
+        assertTrue(serves(leader, 60_000), "the follower did not return to the election");
+        assertEquals(5, EmbeddedZooKeeperTest.count(follower, "logged"));
+    }
+
+    private int memberIn(EmbeddedZooKeeper.Mode mode) {
+        return running.keySet().stream()
+                .filter(id -> running.get(id).mode() == mode)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aMemberWhoseMainThreadDiesReportsAFatalError() throws Exception {
+        stop(3);
+        var fault = new CompletableFuture<String>();
+        QuorumCheck check = leader -> {
+            throw new AssertionError("ZooKeeper does not catch this error");
+        };
+
+        var opening = EmbeddedZooKeeper.open(
+                config(3), MembershipStore.FOUNDING_ONLY, check, false, Optional.empty(), fault::complete);
+        running.put(
+                3,
+                assertInstanceOf(EmbeddedZooKeeper.Opening.Started.class, opening)
+                        .server());
+
+        assertEquals(
+                "ZooKeeper stopped after a fatal error: its main thread ended unexpectedly",
+                fault.get(1, TimeUnit.MINUTES));
     }
 
     @Test
