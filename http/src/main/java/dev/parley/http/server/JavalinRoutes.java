@@ -51,15 +51,20 @@ final class JavalinRoutes {
             .map(HandlerType::findOrDefault)
             .toList();
 
+    /** Javalin allocates this buffer for every response. Jetty joins the pieces again before it writes to the socket. */
+    private static final int COPY_BUFFER_BYTES = 2 << 10;
+
     private final List<Route> routes;
     private final RequestDispatcher dispatcher;
     private final AnswerWriter writer;
 
     JavalinRoutes(List<Route> routes, RequestDispatcher dispatcher, AnswerWriter writer) {
         // Javalin takes the first route that matches, and /v1/members/self:drain must win over /v1/members/{id}:drain.
+        // Each attempt costs a regular expression, so the routes that whole fleets call come first.
         this.routes = routes.stream()
                 .filter(route -> !route.isDirect())
-                .sorted(Comparator.comparing(route -> !route.parameterNames().isEmpty()))
+                .sorted(Comparator.comparing((Route route) -> !route.template().startsWith("/spring/"))
+                        .thenComparing(route -> !route.parameterNames().isEmpty()))
                 .toList();
         this.dispatcher = dispatcher;
         this.writer = writer;
@@ -69,6 +74,7 @@ final class JavalinRoutes {
         config.router.ignoreTrailingSlashes = false;
         config.router.handlerWrapper(endpoint -> reportingErrors(endpoint.handler));
         config.http.compressionStrategy = CompressionStrategy.NONE;
+        config.http.responseBufferSize = COPY_BUFFER_BYTES;
         config.jetty.modifyServletContextHandler(JavalinRoutes::configure);
 
         config.routes.before(this::begin);
