@@ -55,14 +55,15 @@ record Recovery(TestContext context) {
                 .toList();
     }
 
-    private static Verdict verdict(List<Machine> notReady) {
+    private Verdict verdict(List<Machine> notReady) {
         List<Finding> missing = notReady.stream()
                 .map(machine -> new Finding(
                         "not-recovered",
                         "",
                         "Node " + machine.name()
                                 + (machine.state() == Machine.State.DOWN ? " exited unexpectedly" : " was not ready")
-                                + " within " + TestContext.READY_WITHIN.toSeconds() + " s after all faults had ended."))
+                                + " within " + TestContext.READY_WITHIN.toSeconds() + " s after all faults had ended; "
+                                + context.readiness(machine) + "."))
                 .toList();
         return new Verdict(missing.isEmpty() ? Validity.VALID : Validity.UNKNOWN, missing, Map.of());
     }

@@ -141,7 +141,7 @@ public final class TestContext implements AutoCloseable {
     }
 
     /** Covers every node in a report, because one node is often waiting for another. */
-    private String readiness(Machine machine) {
+    String readiness(Machine machine) {
         if (machine.state() == Machine.State.DOWN) {
             return machine.name() + " is down";
         }
@@ -243,9 +243,9 @@ public final class TestContext implements AutoCloseable {
         Verdict state = new FinalState(nodes(), recorder).compare();
         conclusion = new StatsChecker()
                 .check(history(), SearchLimits.standard())
+                .and(recovery)
                 .and(state)
                 .and(evidence)
-                .and(recovery)
                 .and(Verdict.valid(Map.of("unanswered", unanswered)));
     }
 
