@@ -4,6 +4,7 @@ import dev.parley.coordination.process.Assignment.Intensity;
 import dev.parley.coordination.process.InstanceExit;
 import dev.parley.coordination.process.host.Restarts;
 import dev.parley.store.command.RestartPolicy;
+import dev.parley.store.storage.DamagedTables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class LoopSupervisor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoopSupervisor.class);
     private static final int CRASHES_KEPT = 100;
+    private static final Duration REPAIR_POLL_INTERVAL = Duration.ofMillis(500);
 
     private final LongSupplier nanos;
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -68,6 +70,11 @@ public final class LoopSupervisor implements AutoCloseable {
             try {
                 loop.run();
                 return;
+            } catch (DamagedTables damage) {
+                // The replica reports the damage and replaces the tables, which can take longer than LIMIT allows.
+                if (!isOpenAfter(REPAIR_POLL_INTERVAL)) {
+                    return;
+                }
             } catch (Throwable crash) {
                 LOG.atError().addKeyValue("subsystem", name).setCause(crash).log("a subsystem crashed");
                 crashed(new Crash(name, String.valueOf(crash)));

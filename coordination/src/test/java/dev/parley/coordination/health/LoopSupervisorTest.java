@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.health.LoopSupervisor.Crash;
 import dev.parley.coordination.health.LoopSupervisor.Seen;
+import dev.parley.store.storage.DamagedTables;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -80,6 +81,20 @@ final class LoopSupervisorTest {
         await().until(() -> begun.get() == runs);
         await().during(java.time.Duration.ofMillis(200)).until(() -> begun.get() == runs);
         assertEquals(Map.of("broken", false, "other", true), parts.look().working());
+    }
+
+    @Test
+    void aLoopOutlastsTheRepairOfDamagedTables() {
+        Part reader = new Part();
+        int failedReads = LoopSupervisor.LIMIT.restarts() + 1;
+        for (int i = 0; i < failedReads; i++) {
+            reader.happening.add(new DamagedTables("page 1 is damaged"));
+        }
+
+        parts.part("reader").execute(reader);
+
+        await().until(() -> reader.begun.get() > failedReads);
+        assertEquals(new Seen(Map.of("reader", true), List.of()), parts.look());
     }
 
     @Test
