@@ -51,6 +51,15 @@ final class JavalinRequest extends HttpServletRequestWrapper {
         return RequestDispatcher.METHODS.contains(request.method()) ? request.method() : UNSUPPORTED_METHOD;
     }
 
+    /**
+     * No handler is asynchronous. Jetty reports an aborted request as asynchronous, and Javalin would then fail to complete the request and
+     * log an error for each client that disconnects.
+     */
+    @Override
+    public boolean isAsyncStarted() {
+        return false;
+    }
+
     @Override
     public @Nullable String getHeader(String name) {
         return HIDDEN_HEADERS.stream().anyMatch(name::equalsIgnoreCase) ? null : super.getHeader(name);

@@ -1,10 +1,14 @@
 package dev.parley.http.server;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.ProcessHost;
 import dev.parley.coordination.process.kind.InstalledKinds;
@@ -19,12 +23,16 @@ import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.SingleNode;
+import io.javalin.Javalin;
 import io.javalin.http.servlet.JavalinServlet;
+import java.io.EOFException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Javalin serves the ordinary routes, and none of its own conventions changes what a request means. */
 class JavalinRoutesTest {
@@ -202,6 +211,33 @@ class JavalinRoutesTest {
 
             assertEquals("internal", reply.problem(), reply::toString);
             assertEquals(1, faulty.http().faults());
+        }
+    }
+
+    @Test
+    void aClientThatDisconnectsIsNotLoggedAsAnError() throws InterruptedException {
+        var handler = new CompletableFuture<Thread>();
+        Replica disconnecting = new FixedReplica(
+                submission -> {
+                    handler.complete(Thread.currentThread());
+                    throw new Request.ClientGone(new EOFException());
+                },
+                new Replica.Reading.Unavailable(Replica.Refusal.NOT_READY));
+        Logger logger = (Logger) LoggerFactory.getLogger(Javalin.class);
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.start();
+        try (TestServer abandoned = TestServer.start(disconnecting, System::nanoTime)) {
+            logger.addAppender(logged);
+            String request = "DELETE /v1/leases/1 HTTP/1.1\r\nHost: localhost\r\n\r\n";
+
+            byte[] response = abandoned.rawUntilClosed(request.getBytes(US_ASCII));
+
+            assertEquals("", new String(response, US_ASCII));
+            // The connection closes before Javalin has finished with the request.
+            assertTrue(handler.resultNow().join(Duration.ofMinutes(1)));
+            assertEquals(List.of(), logged.list);
+        } finally {
+            logger.detachAppender(logged);
         }
     }
 
