@@ -65,7 +65,7 @@ public final class GrpcClient implements AutoCloseable {
                 .get(1, TimeUnit.MINUTES);
     }
 
-    Call call(String rpc) throws Exception {
+    public Call call(String rpc) throws Exception {
         return call(
                 rpc, HttpFields.build().put("content-type", "application/grpc").put("te", "trailers"));
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.fixture.ParleyProcess;
+import dev.parley.http.server.GrpcClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,13 +29,16 @@ import org.junit.jupiter.api.io.TempDir;
 class FullNodeProcessTest {
     private static final String WATCH = "GET /v1/watch?key=greeting";
     private static final String EVENTS = "Accept: text/event-stream";
+    private static final String WEBSOCKET = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+            + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==";
+    private static final String GRPC_UNAVAILABLE = "14";
     private static final String GRANT = "{\"ttl\":\"1h\"}";
 
     private final int port = TestPorts.free(1);
     private final List<Socket> sockets = new ArrayList<>();
 
     @Test
-    void aFullNodeExplainsItsRefusalsAndKeepsServing(@TempDir Path directory) throws IOException {
+    void aFullNodeExplainsItsRefusalsAndKeepsServing(@TempDir Path directory) throws Exception {
         try (var node = ParleyProcess.start(
                 directory, Map.of("_JAVA_OPTIONS", "-Xmx96m"), "dev", "--port", Integer.toString(port))) {
             node.awaitLine(line -> line.startsWith("ready"));
@@ -45,6 +50,8 @@ class FullNodeProcessTest {
             assertEquals("HTTP/1.1 200 OK", connected.readLine());
             fillWithWatches();
             assertContains("node-full", request(WATCH, ""));
+            assertContains("node-full", readAll(send(WATCH, WEBSOCKET, "")));
+            assertRefusesEtcdWatch();
             // These sockets never send a request, and outnumber those that a full node accepts.
             for (int i = 0; i < 400; i++) {
                 sockets.add(new Socket("127.0.0.1", port));
@@ -67,6 +74,15 @@ class FullNodeProcessTest {
                 request("PUT /v1/kv/greeting", "a watch notices a closed connection when it has an event");
                 return opensWatch();
             });
+        }
+    }
+
+    /** The status matters, because etcd's clients reopen a watch only after {@code UNAVAILABLE}. */
+    private void assertRefusesEtcdWatch() throws Exception {
+        try (var client = new GrpcClient(port)) {
+            HttpFields trailers = client.call("etcdserverpb.Watch/Watch").end();
+            assertEquals(GRPC_UNAVAILABLE, trailers.get("grpc-status"));
+            assertContains("limit of connections", trailers.get("grpc-message"));
         }
     }
 
