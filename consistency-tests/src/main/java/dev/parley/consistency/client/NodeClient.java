@@ -42,13 +42,18 @@ public final class NodeClient implements AutoCloseable {
 
     /** @param timeout how long to wait for an answer; after it the outcome of a write is unknown */
     public NodeClient(Machine machine, Duration timeout) {
+        this(machine, machine.credentials(), timeout);
+    }
+
+    /** Creates a client that uses the given credentials instead of those of the machine's cluster. */
+    public NodeClient(Machine machine, ClusterCredentials credentials, Duration timeout) {
         this(
                 machine.name(),
                 machine.url(),
-                machine.credentials(),
+                credentials,
                 timeout,
                 Api.PARLEY,
-                machine.credentials()
+                credentials
                         .httpClient()
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(timeout.compareTo(Duration.ofSeconds(2)) < 0 ? timeout : Duration.ofSeconds(2))

@@ -150,7 +150,8 @@ public final class BackupWorkload implements Workload {
                 return Completion.fail(Json.NULL, "could not be restored in " + RESTORED_TRIES + " attempts");
             }
             try {
-                return Completion.ok(content(archive, restorer.restore(archive.file(), prefix), node));
+                Restorer.Restored restored = restorer.restore(archive.file(), prefix, node.credentials());
+                return Completion.ok(content(archive, restored, node));
             } catch (ClusterException noVerdict) {
                 return Completion.fail(Json.NULL, String.valueOf(noVerdict.getMessage()));
             }

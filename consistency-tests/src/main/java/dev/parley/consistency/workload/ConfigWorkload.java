@@ -17,7 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Changes a few paths in three layers of one application, through every node and often with less time than the votes take. Each release spans several
  * layers. Finds changes that are committed after they were refused, without a majority, in part or out of order, nodes that do not show them, and reads of
- * all layers that show half a release. The author of each change is its number, so that the history of every node tells which changes were committed.
+ * all layers that show half a release. The comment of each change is its number, so that the history of every node tells which changes were committed.
+ * The author cannot carry the number, because access control replaces the author with the name of the user.
  */
 public final class ConfigWorkload implements Workload {
     private static final List<String> LAYERS = List.of("_base", "prod", "eu");
@@ -57,12 +58,14 @@ public final class ConfigWorkload implements Workload {
 
     private Call set(String path, String asked) {
         Json number = Json.of(changes.incrementAndGet());
-        return change("set", number, Map.of(path, number), "PUT", url(path) + asked, number.text());
+        String target = url(path) + asked + "&comment=" + number.text();
+        return change("set", number, Map.of(path, number), "PUT", target, number.text());
     }
 
     private Call delete(String path, String asked) {
         Json number = Json.of(changes.incrementAndGet());
-        return change("delete", number, Map.of(path, Json.NULL), "DELETE", url(path) + asked, "");
+        String target = url(path) + asked + "&comment=" + number.text();
+        return change("delete", number, Map.of(path, Json.NULL), "DELETE", target, "");
     }
 
     /** Deletes a path in one layer and sets a path in each of the others, as one change. */
@@ -78,17 +81,15 @@ public final class ConfigWorkload implements Workload {
                 value.isNull()
                         ? Map.of("path", Json.of(at), "delete", Json.of(true))
                         : Map.of("path", Json.of(at), "value", value))));
-        String body = Store.object(Map.of("changes", new Json.Array(steps))).text();
-        return change("release", number, values, "POST", "/v1/config-releases" + asked, body);
+        Json body = Store.object(Map.of("changes", new Json.Array(steps), "comment", Json.of(number.text())));
+        return change("release", number, values, "POST", "/v1/config-releases" + asked, body.text());
     }
 
     private static Call change(
             String f, Json number, Map<String, Json> values, String method, String target, String body) {
         Json change = Store.object(Map.of("change", number, "values", Store.object(values)));
-        Map<String, String> headers = new LinkedHashMap<>(JSON);
-        headers.put("Parley-Author", number.text());
         return new Call(f, "", change, node -> {
-            Reply reply = node.send(method, target, headers, body);
+            Reply reply = node.send(method, target, JSON, body);
             Completion completion = Completion.ofWrite(reply, change);
             return reply.success() ? voted(node, reply, completion.with("revision", revision(reply))) : completion;
         });
@@ -155,10 +156,10 @@ public final class ConfigWorkload implements Workload {
     }
 
     private static Json entry(Json item) {
-        String author = item.get("author").asText();
+        String comment = item.get("comment").asText();
         Map<String, Json> members = new LinkedHashMap<>();
         members.put("revision", item.get("revision"));
-        members.put("change", Json.of(author.matches("[0-9]{1,18}") ? Long.parseLong(author) : 0));
+        members.put("change", Json.of(comment.matches("[0-9]{1,18}") ? Long.parseLong(comment) : 0));
         members.put("path", item.get("path"));
         members.put("value", item.get("value"));
         return Store.object(members);

@@ -4,6 +4,7 @@ import dev.parley.consistency.client.Contents;
 import dev.parley.consistency.client.MachineProbe;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.Directories;
 import dev.parley.consistency.cluster.Machine;
@@ -29,7 +30,7 @@ final class RestoredNode implements Restorer {
     }
 
     @Override
-    public Restored restore(Path archive, String prefix) {
+    public Restored restore(Path archive, String prefix, ClusterCredentials credentials) {
         if (!Files.isRegularFile(build.jar())) {
             throw new ClusterException("cannot restore the backup, because the jar " + build.jar()
                     + " does not exist; build it, or pass another with --jar");
@@ -40,13 +41,14 @@ final class RestoredNode implements Restorer {
             Optional<String> refused = restoration.restore(archive, directory);
             return refused.isPresent()
                     ? new Restored.Refused(refused.get())
-                    : new Restored.Found(contents(restoration, directory, prefix));
+                    : new Restored.Found(contents(restoration, directory, prefix, credentials));
         } finally {
             Directories.delete(directory);
         }
     }
 
-    private static Contents contents(Restoration restoration, Path directory, String prefix) {
+    private static Contents contents(
+            Restoration restoration, Path directory, String prefix, ClusterCredentials credentials) {
         try (Cluster restored = restoration.start(directory)) {
             Machine node = restored.machines().getFirst();
             Polling.await(() -> node.state() == Machine.State.DOWN || MachineProbe.isReady(node), READY_WITHIN);
@@ -55,7 +57,7 @@ final class RestoredNode implements Restorer {
                 throw new ClusterException("the restored node was not ready within " + READY_WITHIN.toSeconds()
                         + " s; its log ends with: " + log.substring(Math.max(0, log.length() - LOG_CHARACTERS)));
             }
-            try (NodeClient client = new NodeClient(node, TIMEOUT)) {
+            try (NodeClient client = new NodeClient(node, credentials, TIMEOUT)) {
                 return Contents.read(client, "prefix=" + NodeClient.encode(prefix))
                         .orElseThrow(() -> new ClusterException("the restored node did not return its content"));
             }

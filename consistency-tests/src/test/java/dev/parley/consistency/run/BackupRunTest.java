@@ -39,9 +39,9 @@ class BackupRunTest {
             return StubRuns.run(
                     store.urls(),
                     plan,
-                    prefix -> new BackupWorkload(prefix, (archive, keys) -> {
+                    prefix -> new BackupWorkload(prefix, (archive, keys, credentials) -> {
                         restored.add(archive);
-                        return restorer.restore(archive, keys);
+                        return restorer.restore(archive, keys, credentials);
                     }));
         }
     }
@@ -91,11 +91,11 @@ class BackupRunTest {
     @Test
     void anArchiveThatCouldNotBeRestoredIsTriedOnceMore() throws InterruptedException {
         AtomicBoolean failed = new AtomicBoolean();
-        RunOutcome outcome = run(Bug.NONE, (archive, keys) -> {
+        RunOutcome outcome = run(Bug.NONE, (archive, keys, credentials) -> {
             if (failed.compareAndSet(false, true)) {
                 throw new ClusterException("no room");
             }
-            return StubStore.restored(archive, keys);
+            return StubStore.restored(archive, keys, credentials);
         });
         assertEquals(Validity.VALID, outcome.verdict().answer(), () -> outcome.verdict()
                 .findings()
@@ -105,8 +105,8 @@ class BackupRunTest {
 
     @Test
     void aRestoredStoreThatRepeatsRevisionsOfTheOldOneIsInvalid() throws InterruptedException {
-        RunOutcome outcome = run(Bug.NONE, (archive, keys) -> {
-            Contents contents = ((Restorer.Restored.Found) StubStore.restored(archive, keys)).contents();
+        RunOutcome outcome = run(Bug.NONE, (archive, keys, credentials) -> {
+            Contents contents = ((Restorer.Restored.Found) StubStore.restored(archive, keys, credentials)).contents();
             return new Restorer.Restored.Found(new Contents(contents.revision() - (1L << 32), contents.items()));
         });
         assertEquals(

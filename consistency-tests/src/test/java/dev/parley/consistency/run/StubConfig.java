@@ -88,7 +88,7 @@ final class StubConfig implements AutoCloseable {
             String other = bug == Bug.HALF_THE_VOTES ? "" : ",\"n2\":{\"vote\":\"ack\"}";
             answer(exchange, 200, "{\"voters\":[\"n1\",\"n2\"],\"votes\":{\"n1\":{\"vote\":\"ack\"}" + other + "}}");
         } else if (path.equals("/v1/config-releases")) {
-            change(exchange, changes(body));
+            change(exchange, JsonParser.parse(body).get("comment").asText(), changes(body));
         } else if (path.startsWith("/v1/config-apps/")) {
             answer(exchange, 200, layers(path.substring("/v1/config-apps/".length())));
         } else if (!path.startsWith("/v1/config/")) {
@@ -97,7 +97,8 @@ final class StubConfig implements AutoCloseable {
             get(exchange, name, lastNode);
         } else {
             Json value = exchange.getRequestMethod().equals("PUT") ? JsonParser.parse(body) : Json.NULL;
-            change(exchange, Map.of(name, value));
+            String comment = exchange.getRequestURI().getQuery().replaceFirst(".*comment=([0-9]+).*", "$1");
+            change(exchange, comment, Map.of(name, value));
         }
     }
 
@@ -144,22 +145,21 @@ final class StubConfig implements AutoCloseable {
         return new Json.Obj(Map.of("prefix", Json.of(prefix), "entries", new Json.Obj(entries)));
     }
 
-    private void change(HttpExchange exchange, Map<String, Json> values) throws IOException {
-        long author = Long.parseLong(exchange.getRequestHeaders().getFirst("Parley-Author"));
+    private void change(HttpExchange exchange, String comment, Map<String, Json> values) throws IOException {
         boolean refused;
         synchronized (this) {
             asked++;
             refused = asked % 10 == 0;
             boolean sometimes = asked % SOMETIMES == 0;
             if (!refused || bug == Bug.LATE_VOTES) {
-                commit(author, values, sometimes);
+                commit(comment, values, sometimes);
                 exchange.getResponseHeaders().add("Parley-Revision", Integer.toString(states.size() - 1));
             }
         }
         answer(exchange, refused ? 503 : 200, refused ? "{\"outcome\":\"not-applied\"}" : "{\"proposal\":\"7\"}");
     }
 
-    private void commit(long author, Map<String, Json> values, boolean sometimes) {
+    private void commit(String comment, Map<String, Json> values, boolean sometimes) {
         Map<String, Json> next = new HashMap<>(states.getLast());
         int revision = states.size();
         int done = 0;
@@ -173,7 +173,7 @@ final class StubConfig implements AutoCloseable {
                 entry.put("revision", Json.of(revision));
                 entry.put("path", Json.of(change.getKey()));
                 entry.put("value", change.getValue());
-                entry.put("author", Json.of(Long.toString(author)));
+                entry.put("comment", Json.of(comment));
                 history.add(new Json.Obj(entry));
             }
             done++;

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.consistency.client.Contents;
 import dev.parley.consistency.client.EtcdMessages;
+import dev.parley.consistency.cluster.ClusterCredentials;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.json.JsonParser;
 import dev.parley.consistency.json.JsonSyntaxException;
@@ -537,7 +538,7 @@ public final class StubStore implements AutoCloseable {
     }
 
     /** Looks into a backup of a stub. */
-    static Restorer.Restored restored(Path archive, String prefix) {
+    static Restorer.Restored restored(Path archive, String prefix, ClusterCredentials credentials) {
         try {
             Json.Obj found = (Json.Obj) JsonParser.parse(Files.readString(archive));
             List<Json> items = items(found.get("items")).stream()

@@ -56,8 +56,8 @@ class BackupProcessTest {
 
             RunOutcome wrong = run(
                     cluster,
-                    prefix -> new BackupWorkload(
-                            prefix, (archive, keys) -> new RestoredNode(build).restore(damaged(archive), keys)));
+                    prefix -> new BackupWorkload(prefix, (archive, keys, credentials) -> new RestoredNode(build)
+                            .restore(damaged(archive), keys, credentials)));
             assertEquals(Validity.INVALID, wrong.verdict().answer());
             assertEquals("damaged", wrong.verdict().findings().getFirst().kind());
         }

@@ -1,0 +1,49 @@
+package dev.parley.consistency.workload;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.parley.consistency.checker.Validity;
+import dev.parley.consistency.checker.Verdict;
+import dev.parley.consistency.cluster.Cluster;
+import dev.parley.consistency.cluster.Docker;
+import dev.parley.consistency.cluster.NodeBuild;
+import dev.parley.consistency.run.Plan;
+import dev.parley.consistency.run.Runner;
+import dev.parley.consistency.run.Steps;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Access control replaces the author of a change, and stays enforced on a restored node. The workloads must allow for both. */
+@Tag("extended")
+@Tag("containers")
+class SecureWorkloadsTest {
+    private static final Path JAR = Path.of("../http/target/parley.jar").toAbsolutePath();
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final int OPERATIONS_FOR_ONE_BACKUP = 95;
+
+    @Test
+    void configAndBackupAreValidWithAccessControl(@TempDir Path directory) throws InterruptedException {
+        var secureNode = new Docker.Kind(NodeBuild.IMAGE, 1, 0, Map.of(), false, false, true, Optional.empty());
+        try (Cluster cluster = new Docker(secureNode, directory.resolve("nodes"))) {
+            assertValid(cluster, "backup", OPERATIONS_FOR_ONE_BACKUP);
+            assertValid(cluster, "config", 400);
+        }
+    }
+
+    private static void assertValid(Cluster cluster, String workload, int operations) throws InterruptedException {
+        Plan plan = new Plan(workload, List.of(), TIMEOUT, 4, 400, 11, TIMEOUT, operations);
+        Verdict verdict = Runner.execute(
+                        cluster,
+                        plan,
+                        prefix -> Workloads.named(workload).make(prefix, JAR),
+                        Steps.underFaults(none -> Optional.empty()))
+                .verdict();
+        assertEquals(Validity.VALID, verdict.answer(), () -> workload + ": " + verdict.findings());
+    }
+}
