@@ -132,7 +132,8 @@
         <executions>
           <execution>
             <id>licences-of-libraries</id>
-            <phase>prepare-package</phase>
+            <!-- A later phase would add a file after the tests, and so invalidate their JVM cache for the next build. -->
+            <phase>process-classes</phase>
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>

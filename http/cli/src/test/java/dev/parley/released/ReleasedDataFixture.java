@@ -1,5 +1,6 @@
 package dev.parley.released;
 
+import dev.parley.http.cli.fixture.TestProgram;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,15 +42,12 @@ record ReleasedDataFixture(Path folder) {
     String classPath() {
         return Stream.concat(
                         Stream.of(folder.resolve("classes.jar").toString()),
-                        Arrays.stream(ReleasedDataNode.today().split(File.pathSeparator))
+                        Arrays.stream(TestProgram.CURRENT.classPath().split(File.pathSeparator))
                                 .filter(entry -> !isOfParley(Path.of(entry))))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static boolean isOfParley(Path entry) {
-        if (!Files.isRegularFile(entry)) {
-            return true;
-        }
         try (var jar = new ZipFile(entry.toFile())) {
             return jar.stream().anyMatch(file -> file.getName().startsWith("dev/parley/"));
         } catch (IOException failure) {

@@ -23,7 +23,7 @@ public final class BuildVersion {
         return List.of("parley " + text(), "commit " + commit(), "format level " + EntryCodec.FORMAT_LEVEL);
     }
 
-    /** Maven writes the file when it packages the jar. */
+    /** Maven writes the file after it compiles this module. */
     private static String commit() {
         try (InputStream file = BuildVersion.class.getResourceAsStream("/dev/parley/http/cli/commit.txt")) {
             return file == null ? "unknown" : new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
