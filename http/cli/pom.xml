@@ -244,7 +244,8 @@
         <executions>
           <execution>
             <id>record-commit</id>
-            <phase>prepare-package</phase>
+            <!-- Like the licence files, this file must exist before the tests create their JVM cache. -->
+            <phase>process-classes</phase>
             <goals>
               <goal>exec</goal>
             </goals>
