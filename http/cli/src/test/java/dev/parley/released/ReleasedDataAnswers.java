@@ -43,7 +43,7 @@ final class ReleasedDataAnswers {
                 .toList());
     }
 
-    /** The releases continued 2^32 revisions after the backup. Today's restore chooses that revision by the clock. */
+    /** Releases up to cdb01ceb continued 2^32 revisions after the backup. Today's restore chooses that revision by the clock. */
     ReleasedDataAnswers withJump(long from, long to) {
         List<JsonNode> adjusted =
                 exchanges.stream().<JsonNode>map(JsonNode::deepCopy).toList();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Named;
 /** The files that a released build wrote; README.md beside them says what each is. */
 record ReleasedDataFixture(Path folder) {
     static Stream<Named<ReleasedDataFixture>> all() {
-        return Stream.of("e7c9db6", "7c754ca1", "cdb01ceb").map(release -> Named.of(release, of(release)));
+        return Stream.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0").map(release -> Named.of(release, of(release)));
     }
 
     static ReleasedDataFixture of(String release) {
@@ -67,11 +67,20 @@ record ReleasedDataFixture(Path folder) {
         return !folder.endsWith("e7c9db6");
     }
 
-    /** Adds the key of the fixture's secrets to a node's arguments, if the release had secrets. */
-    String[] withSealingKey(String... arguments) {
+    /** Whether the release had format level 11, and so trials, issuers, protections and reviews. */
+    boolean hasTrialsAndReviews() {
+        return Stream.of("e7c9db6", "7c754ca1", "cdb01ceb").noneMatch(folder::endsWith);
+    }
+
+    /**
+     * Adds the settings that the fixture needs to a node's arguments: the key of its secrets, and a list of hosts without the issuer and the
+     * receivers that ran only while the fixture was made.
+     */
+    String[] withSettings(String... arguments) {
         Stream<String> key =
                 Stream.of(folder.resolve("config.key")).filter(Files::exists).map(file -> "--config.key-file=" + file);
-        return Stream.concat(Stream.of(arguments), key).toArray(String[]::new);
+        Stream<String> hosts = hasTrialsAndReviews() ? Stream.of("--hooks.hosts=127.0.0.1:9") : Stream.empty();
+        return Stream.concat(Stream.of(arguments), Stream.concat(key, hosts)).toArray(String[]::new);
     }
 
     /** Puts a copy of the data directory of a lone node there. */

@@ -28,7 +28,8 @@ final class ReleasedDataPermissions {
                         .status());
     }
 
-    private static String[] as(String user) {
+    /** The header with the password of a user of the fixture. */
+    static String[] as(String user) {
         byte[] credentials = (user + ":password-of-" + user).getBytes(StandardCharsets.UTF_8);
         return new String[] {"Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials)};
     }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +26,7 @@ final class ReleasedDataTest {
     }
 
     private ReleasedDataNode dev(ReleasedDataFixture release, Path data) {
-        return parley(release.withSealingKey(
+        return parley(release.withSettings(
                 "dev", "--port", Integer.toString(port), "--data", data.toString(), "--logging.file=-"));
     }
 
@@ -44,6 +43,10 @@ final class ReleasedDataTest {
                 assertAuditLogVerifies(data);
                 ReleasedDataRollout.assertFinishes(node, "pool/running", "50");
                 ReleasedDataPermissions.assertEnforceable(node);
+            }
+            if (release.hasTrialsAndReviews()) {
+                ReleasedDataTeams.assertTrialContinues(node);
+                ReleasedDataTeams.assertReviewCompletes(node);
             }
         }
     }
@@ -70,12 +73,16 @@ final class ReleasedDataTest {
             if (release.hasUsersAndRollouts()) {
                 ReleasedDataPermissions.assertEnforceable(node);
             }
+            if (release.hasTrialsAndReviews()) {
+                ReleasedDataTeams.assertReviewCompletes(node);
+            }
         }
     }
 
-    @Test
-    void aContinuousBackupIsRestoredWithItsLogEntries() {
-        ReleasedDataFixture release = ReleasedDataFixture.of("cdb01ceb");
+    @ParameterizedTest
+    @ValueSource(strings = {"cdb01ceb", "d2b292a0"})
+    void aContinuousBackupIsRestoredWithItsLogEntries(String name) {
+        ReleasedDataFixture release = ReleasedDataFixture.of(name);
         Path data = directory.resolve("data");
         try (ReleasedDataNode restore =
                 parley("restore", release.folder().resolve("continuous").toString(), "--data=" + data)) {
@@ -88,7 +95,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7c754ca1", "cdb01ceb"})
+    @ValueSource(strings = {"7c754ca1", "cdb01ceb", "d2b292a0"})
     void anEncryptedBackupIsRestored(String release) {
         Path folder = ReleasedDataFixture.of(release).folder();
         try (ReleasedDataNode restore = parley(

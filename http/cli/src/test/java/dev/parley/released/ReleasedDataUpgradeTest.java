@@ -80,7 +80,7 @@ final class ReleasedDataUpgradeTest {
                 classPath,
                 port + node - 1,
                 directory.resolve("n" + node + ".out"),
-                release.withSealingKey(
+                release.withSettings(
                         "node",
                         "--node.id=n" + node,
                         "--cluster.id=upgraded",
@@ -148,7 +148,10 @@ final class ReleasedDataUpgradeTest {
             replace(1, today, load);
             replace(2, today, load);
             say("mixed");
-            if (release.hasUsersAndRollouts()) {
+            if (release.hasTrialsAndReviews()) {
+                assertEquals(200, ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT), "an upgraded node");
+                assertEquals(200, ReleasedDataRollout.reportWithSession(client(3), ROLLED_OUT), "a released node");
+            } else if (release.hasUsersAndRollouts()) {
                 assertEquals(409, ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT), "an upgraded node");
                 assertEquals(404, ReleasedDataRollout.reportWithSession(client(3), ROLLED_OUT), "a released node");
             }
@@ -168,6 +171,9 @@ final class ReleasedDataUpgradeTest {
             ReleasedDataNode.await("trial", () -> ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT) == 200);
             ReleasedDataRollout.assertFinishes(client(2), ROLLED_OUT, "50");
             ReleasedDataPermissions.assertEnforceable(client(3));
+        }
+        if (release.hasTrialsAndReviews()) {
+            ReleasedDataTeams.assertReviewCompletes(client(3));
         }
         // The outcome does not depend on the release, so one release is enough.
         if (release.folder().endsWith("cdb01ceb")) {
