@@ -22,7 +22,6 @@ final class ReleasedApiNode implements AutoCloseable {
     private static final List<String> SETTINGS = List.of(
             "--node.labels=zone=a",
             "--cors.origins=https://app.example",
-            "--hooks.hosts=127.0.0.1:9",
             "--processes.commands=say=[\"/bin/echo\",\"{words}\"]");
 
     private final Process process;
@@ -44,12 +43,13 @@ final class ReleasedApiNode implements AutoCloseable {
     }
 
     /** Returns when the node serves. */
-    static ReleasedApiNode start(List<String> program, Path directory) throws IOException {
+    static ReleasedApiNode start(List<String> program, Path directory, List<String> moreSettings) throws IOException {
         int port = TestPorts.free(1);
         Path out = directory.resolve("out");
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("dev", "--port", Integer.toString(port), "--data", "data"));
         command.addAll(SETTINGS);
+        command.addAll(moreSettings);
         var builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
         builder.redirectErrorStream(true).redirectOutput(out.toFile());

@@ -59,9 +59,14 @@ final class ReleasedApiReplay implements AutoCloseable {
     private final ReleasedApiRequests requests;
     private final Map<String, Open> open = new HashMap<>();
 
-    ReleasedApiReplay(ReleasedApiNode node) {
+    ReleasedApiReplay(ReleasedApiNode node, ReleasedServices services) {
         port = node.port();
-        requests = new ReleasedApiRequests("127.0.0.1:" + port);
+        requests = new ReleasedApiRequests(Map.of(
+                "node", "127.0.0.1:" + port,
+                "services", services.url(),
+                "keys", services.keys(),
+                "job", services.jwt(services.url(), "deploy"),
+                "pod", services.jwt(ReleasedServices.KUBERNETES, "orders")));
     }
 
     /** The answer to each paragraph that asks for one, in their order. */

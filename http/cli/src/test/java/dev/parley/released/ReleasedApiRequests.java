@@ -14,21 +14,27 @@ final class ReleasedApiRequests {
 
     private final Map<String, byte[]> kept = new HashMap<>();
 
-    /** @param node host and port, which stories have as {@code ${node}} */
-    ReleasedApiRequests(String node) {
-        kept.put("node", node.getBytes(StandardCharsets.US_ASCII));
+    /** @param known the values that stories can use without keeping them first, such as {@code ${node}} */
+    ReleasedApiRequests(Map<String, String> known) {
+        known.forEach((name, value) -> kept.put(name, value.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    /** @param option the name, and where its value is: a JSON pointer, a header, or {@code body} */
+    /**
+     * @param option the name, and where its value is: a JSON pointer, a header, or {@code body}. If the value is a URL, a third word can
+     *     select one of its parameters
+     */
     void keep(String option, ReleasedApiAnswer answer) {
-        String name = option.substring(0, option.indexOf(' '));
-        String from = option.substring(name.length() + 1);
+        String[] words = option.split(" ", 3);
+        String from = words[1];
         String value = from.startsWith("/")
                 ? answer.body().at(from).asText()
                 : from.equals("body")
                         ? answer.body().asText()
                         : answer.headers().get(from);
-        kept.put(name, ReleasedApiFormat.bytes(value));
+        if (words.length == 3) {
+            value = value.replaceFirst(".*[?&]" + words[2] + "=([^&]*).*", "$1");
+        }
+        kept.put(words[0], ReleasedApiFormat.bytes(value));
     }
 
     /** The request line, headers, an empty line and the body; {@code Host} and {@code Content-Length} are added. */

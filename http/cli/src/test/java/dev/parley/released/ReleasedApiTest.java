@@ -35,7 +35,7 @@ final class ReleasedApiTest {
 
     /** Each folder is replayed on a node of its own, because its last story drains the node. */
     private static final List<Path> FOLDERS =
-            List.of(STORIES, STORIES.resolve("7c754ca1"), STORIES.resolve("cdb01ceb"));
+            List.of(STORIES, STORIES.resolve("7c754ca1"), STORIES.resolve("cdb01ceb"), STORIES.resolve("d2b292a0"));
 
     /** An operation in the OpenAPI description. */
     private static final Pattern OPERATION = Pattern.compile("(?m)^  ([A-Z]+ /\\S*):$");
@@ -70,7 +70,7 @@ final class ReleasedApiTest {
     @Test
     void everyReleasedOperationIsInAStory() throws IOException {
         Set<String> released = OPERATION
-                .matcher(ReleasedDataFixture.of("cdb01ceb").resource("openapi/operations.yaml"))
+                .matcher(ReleasedDataFixture.of("d2b292a0").resource("openapi/operations.yaml"))
                 .results()
                 .map(operation -> operation.group(1))
                 .collect(Collectors.toSet());
@@ -143,8 +143,10 @@ final class ReleasedApiTest {
     private static Map<ReleasedApiStory, Map<Paragraph, ReleasedApiAnswer>> answers(
             List<String> program, Path folder, Path directory) throws IOException {
         Map<ReleasedApiStory, Map<Paragraph, ReleasedApiAnswer>> answers = new LinkedHashMap<>();
-        try (var node = ReleasedApiNode.start(program, Files.createTempDirectory(directory, "node"));
-                var replay = new ReleasedApiReplay(node)) {
+        try (var services = new ReleasedServices(0);
+                var node = ReleasedApiNode.start(
+                        program, Files.createTempDirectory(directory, "node"), settings(folder, services));
+                var replay = new ReleasedApiReplay(node, services)) {
             for (ReleasedApiStory story : stories(folder)) {
                 answers.put(story, replay.tell(story));
             }
@@ -153,6 +155,17 @@ final class ReleasedApiTest {
             SERVED.addAll(routes.served());
         }
         return answers;
+    }
+
+    /** Older stories keep the settings with which they were recorded, because Prometheus adds a component to {@code /v1/system}. */
+    private static List<String> settings(Path folder, ReleasedServices services) {
+        if (FOLDERS.indexOf(folder) < FOLDERS.indexOf(STORIES.resolve("d2b292a0"))) {
+            return List.of("--hooks.hosts=127.0.0.1:9");
+        }
+        return List.of(
+                "--hooks.hosts=" + services.host(),
+                "--hooks.networks=127.0.0.0/8",
+                "--prometheus.url=" + services.url());
     }
 
     private static List<ReleasedApiStory> stories(Path folder) throws IOException {
