@@ -1,5 +1,6 @@
 package dev.parley.released;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,13 +67,21 @@ class ReleasedCommandLineReplayTest {
         Path home = Files.createTempDirectory(directory, "session");
         int port = TestPorts.free(2);
         String url = "http://127.0.0.1:" + port;
-        try (var node = ReleasedCommandLineProcess.start(
-                        program, MAIN, home, Map.of(), List.of("dev", "--port=" + port, "--data=node"));
+        Path state = home.resolve("state");
+        Path login =
+                Files.createDirectories(state.resolve("parley")).resolve(URLEncoder.encode(url, UTF_8) + ".access");
+        try (var services = new ReleasedServices(0);
+                var node = ReleasedCommandLineProcess.start(
+                        program,
+                        MAIN,
+                        home,
+                        Map.of(),
+                        List.of("dev", "--port=" + port, "--data=node", "--prometheus.url=" + services.url()));
                 var shell = ReleasedCommandLineProcess.start(
                         Path.of("target/test-classes").toAbsolutePath() + File.pathSeparator + program,
                         ReleasedCommandLineShell.class.getName(),
                         home,
-                        Map.of("PARLEY_ENDPOINT", url),
+                        Map.of("PARLEY_ENDPOINT", url, "XDG_STATE_HOME", state.toString()),
                         List.of());
                 var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> hangUp(silent));
@@ -80,6 +90,8 @@ class ReleasedCommandLineReplayTest {
                     url,
                     "port",
                     Integer.toString(port + 1),
+                    "services",
+                    services.url(),
                     "silent",
                     "http://127.0.0.1:" + silent.getLocalPort()));
             for (String ensemble : List.of("peers", "alone", "connect")) {
@@ -89,8 +101,10 @@ class ReleasedCommandLineReplayTest {
                 names.put(ensemble, "'" + String.join("' '", settings.flags()) + "'");
             }
             Files.writeString(home.resolve("secret"), "the-secret-of-this-cluster\n");
+            Files.writeString(home.resolve("jwks.json"), services.keys());
+            Files.writeString(home.resolve("pod.access"), services.jwt(ReleasedServices.KUBERNETES, "orders"));
             node.awaitLine("url ");
-            return session.play(new ReleasedCommandLineShell(shell.process()), names);
+            return session.play(new ReleasedCommandLineShell(shell.process()), names, home, login);
         }
     }
 

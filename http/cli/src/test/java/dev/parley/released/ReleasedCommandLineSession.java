@@ -29,7 +29,8 @@ import java.util.regex.Pattern;
  * <p>A command stands behind {@code $}, or behind {@code %} when it prints for people: of words for people, and of those on
  * standard error, only the first line is kept, behind {@code ~}, and any other will do. {@link ReleasedApiMarks} has the other
  * marks. Behind {@code <<<} is the standard input of a command, {@code {last}} is what the one before it printed, and other names
- * in braces are explained by the test.
+ * in braces are explained by the test. A command that begins with {@code @ann} runs as if {@code parley login} had saved the token
+ * in the file {@code ann.access}.
  */
 final class ReleasedCommandLineSession {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -73,8 +74,14 @@ final class ReleasedCommandLineSession {
         return answer;
     }
 
-    /** Executes all commands. */
-    List<JsonNode> play(ReleasedCommandLineShell shell, Map<String, String> names) throws IOException {
+    /**
+     * Executes all commands.
+     *
+     * @param home the working directory of the shell
+     * @param login where the shell looks for a saved token
+     */
+    List<JsonNode> play(ReleasedCommandLineShell shell, Map<String, String> names, Path home, Path login)
+            throws IOException {
         Map<String, String> known = new HashMap<>(names);
         List<JsonNode> played = new ArrayList<>();
         for (String line : commands()) {
@@ -87,6 +94,11 @@ final class ReleasedCommandLineSession {
                     .results()
                     .map(word -> word.group().replace("'", ""))
                     .toList();
+            Files.deleteIfExists(login);
+            if (words.getFirst().startsWith("@")) {
+                Files.copy(home.resolve(words.getFirst().substring(1) + ".access"), login);
+                words = words.subList(1, words.size());
+            }
             ReleasedCommandLineShell.Answer answer = shell.execute(words, parts[1]);
             known.put("last", answer.out().strip());
             ObjectNode shown = answer(answer.exitCode());

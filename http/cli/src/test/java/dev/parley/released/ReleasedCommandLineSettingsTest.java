@@ -1,5 +1,6 @@
 package dev.parley.released;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,8 +19,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,10 +44,16 @@ class ReleasedCommandLineSettingsTest {
     /** What the nodes are allowed to call. */
     private HttpServer service;
 
+    /** The Authorization header of the last request for each path of the service. */
+    private final Map<String, String> credentials = new ConcurrentHashMap<>();
+
     @BeforeEach
     void serve() throws IOException {
         service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         service.createContext("/", exchange -> {
+            credentials.put(
+                    exchange.getRequestURI().getPath(),
+                    String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
@@ -130,6 +139,14 @@ class ReleasedCommandLineSettingsTest {
         String command = "{\"kind\":\"command\",\"arguments\":{\"command\":\"%s\"}}";
         assertAnswers(201, url, "PUT /v1/processes/c", command.formatted("stop"));
         assertAnswers(422, url, "PUT /v1/processes/d", command.formatted("start"));
+
+        // The service responds without a result, so the health query does not pass.
+        String rollout = """
+                {"changes":[{"path":"b","value":1}],"stages":[{"percent":50,"for":"1h"}],"healthy":"up"}""";
+        assertAnswers(422, url, "POST /v1/config-rollouts", rollout);
+        assertEquals(
+                "Basic " + Base64.getEncoder().encodeToString("parley:a-secret-of-this-cluster".getBytes(UTF_8)),
+                credentials.remove("/prometheus/api/v1/query"));
 
         // Without audit.level, a cluster that has no users would not log these writes.
         Path audit = Path.of(values.get("data.directory"), "audit", "audit.log");

@@ -22,6 +22,12 @@ hooks:
   hosts: ['localhost:{service}']
   networks: [127.0.0.0/8]
   secret-file: {home}/secret
+spring:
+  stale-reads: true
+prometheus:
+  url: http://localhost:{service}/prometheus
+  user: parley
+  secret-file: {home}/secret
 log:
   bytes-max: 32MiB
 storage:

@@ -7,4 +7,5 @@ zookeeper:
   embedded:
     address: 127.0.0.1
     server-id: 7
+    election-timeout: 3s
     peers: ['7=127.0.0.1:{quorum}:{election}:{client}/{port}']
