@@ -13,7 +13,7 @@
     <module>store</module>
     <module>coordination</module>
     <module>http/client</module>
-    <module>http</module>
+    <module>http/server</module>
     <module>http/node</module>
     <module>http/cli</module>
     <module>consistency-tests</module>

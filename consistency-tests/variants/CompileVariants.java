@@ -84,7 +84,7 @@ public final class CompileVariants {
         List<Path> patched = new ArrayList<>();
         for (Change change : parse(Files.readAllLines(patch))) {
             Path original = repository.resolve(change.file());
-            if (!change.file().matches("(store|coordination|http|http/node)/src/main/java/.*\\.java") || !Files.isRegularFile(original)) {
+            if (!change.file().matches("(store|coordination|http/server|http/node)/src/main/java/.*\\.java") || !Files.isRegularFile(original)) {
                 throw new Unusable("there is no source " + change.file());
             }
             List<String> lines = Files.readAllLines(original);

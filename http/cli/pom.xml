@@ -125,6 +125,17 @@
 
   <build>
     <plugins>
+      <!-- This module writes the jar and the packages to http/target, which belongs to no module. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <configuration>
+          <filesets>
+            <fileset>
+              <directory>${project.basedir}/../target</directory>
+            </fileset>
+          </filesets>
+        </configuration>
+      </plugin>
       <!-- The libraries' licence files have the same names, so each library gets a directory of its own in the shaded jar. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -334,7 +345,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${project.basedir}/../src/package/build</executable>
+                  <executable>${project.basedir}/src/package/build</executable>
                   <arguments>
                     <argument>--bom</argument>
                     <argument>${project.build.directory}/bom.json</argument>

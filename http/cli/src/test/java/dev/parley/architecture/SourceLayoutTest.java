@@ -28,7 +28,14 @@ class SourceLayoutTest {
     private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
     private static List<Path> sources() {
-        return Stream.of("store", "coordination", "http", "http/node", "http/cli", "http/client", "consistency-tests")
+        return Stream.of(
+                        "store",
+                        "coordination",
+                        "http/server",
+                        "http/node",
+                        "http/cli",
+                        "http/client",
+                        "consistency-tests")
                 .map(module -> REPOSITORY.resolve(module).resolve("src/main/java"))
                 .flatMap(SourceLayoutTest::filesBelow)
                 .filter(file -> file.toString().endsWith(".java"))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Generates {@code docs/reference/requests.md} from the OpenAPI document. {@code -Dreference.write=true} updates the page. */
 class RequestsPageTest {
-    private static final Path PAGE = Path.of("../docs/reference/requests.md");
+    private static final Path PAGE = Path.of("../../docs/reference/requests.md");
 
     private final ApiDescription description = new ApiDescription();
     private final JsonNode document = description.document("", TestServer.routes());

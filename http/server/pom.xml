@@ -6,10 +6,12 @@
     <groupId>dev.parley</groupId>
     <artifactId>parley</artifactId>
     <version>1.0.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>parley-http</artifactId>
-  <name>Parley http</name>
+  <name>Parley server</name>
+  <description>The HTTP server with the APIs of Parley, etcd and Spring Cloud Config, and the web console</description>
 
   <dependencies>
     <dependency>

@@ -113,7 +113,7 @@ final class HookResourceTest {
 
     @Test
     void everyEventOfTheReferenceIsAccepted() throws IOException {
-        Path fromModule = Path.of("..", "docs", "reference", "cluster.md");
+        Path fromModule = Path.of("../..", "docs", "reference", "cluster.md");
         String page = Files.readString(Files.exists(fromModule) ? fromModule : Path.of("docs/reference/cluster.md"));
         Set<String> named = page.substring(page.indexOf("| category | event"))
                 .lines()

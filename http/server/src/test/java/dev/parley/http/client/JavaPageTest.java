@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The examples on the page of the Java client compile, and print what their last comments say. */
 class JavaPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "java.md");
+    private static final Path PAGE = Path.of("../..", "docs", "reference", "java.md");
     private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final Pattern NODE = Pattern.compile("127\\.0\\.0\\.1:70\\d\\d");
 

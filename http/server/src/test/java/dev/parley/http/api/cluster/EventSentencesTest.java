@@ -83,9 +83,9 @@ final class EventSentencesTest {
     }
 
     private static Set<String> emitted() throws IOException {
-        Path root = Path.of(Files.isDirectory(Path.of("store")) ? "." : "..");
+        Path root = Path.of(Files.isDirectory(Path.of("store")) ? "." : "../..");
         Set<String> names = new TreeSet<>();
-        for (String module : List.of("store", "coordination", "http", "http/node")) {
+        for (String module : List.of("store", "coordination", "http/server", "http/node")) {
             try (Stream<Path> files = Files.walk(root.resolve(module).resolve("src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     names.addAll(matches(EMITTED, Files.readString(file)));

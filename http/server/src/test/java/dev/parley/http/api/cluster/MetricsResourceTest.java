@@ -88,7 +88,8 @@ final class MetricsResourceTest {
         Set<String> there =
                 names("(?m)^# TYPE (parley_\\w+)", server.get("/metrics").body());
         Set<String> documented = names(
-                "(?m)(?:^\\| |, )`(parley_\\w+)", Files.readString(Path.of("..", "docs", "operating", "metrics.md")));
+                "(?m)(?:^\\| |, )`(parley_\\w+)",
+                Files.readString(Path.of("../..", "docs", "operating", "metrics.md")));
         documented.remove("parley_trim_held_by"); // only while somebody holds it
         documented.remove("parley_tls_expiry_seconds"); // only with TLS
         there.remove("parley_http_requests_seconds_max");

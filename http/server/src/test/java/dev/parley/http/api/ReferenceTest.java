@@ -25,7 +25,7 @@ class ReferenceTest {
     private static final Pattern PROBLEM = Pattern.compile("`([a-z]+(?:-[a-z]+)*)`");
 
     private static Path reference() {
-        Path fromModule = Path.of("..", "docs", "reference");
+        Path fromModule = Path.of("../..", "docs", "reference");
         return Files.isDirectory(fromModule) ? fromModule : Path.of("docs", "reference");
     }
 
