@@ -16,6 +16,7 @@
     <module>http/server</module>
     <module>http/node</module>
     <module>http/cli</module>
+    <module>http/system-tests</module>
     <module>consistency-tests</module>
   </modules>
 
@@ -204,6 +205,18 @@
       <dependency>
         <groupId>dev.parley</groupId>
         <artifactId>parley-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.parley</groupId>
+        <artifactId>parley-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.parley</groupId>
+        <artifactId>parley-cli</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

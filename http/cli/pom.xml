@@ -97,16 +97,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.microsoft.playwright</groupId>
-      <artifactId>playwright</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>axe-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -161,6 +151,17 @@
               </fileMappers>
               <overWriteReleases>true</overWriteReleases>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The system tests use this module's fixtures. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -274,40 +275,6 @@
   </build>
 
   <profiles>
-    <!-- SignInBrowserTest unpacks and starts Keycloak. An archive is downloaded like a library, but is on no class path. -->
-    <profile>
-      <id>extended</id>
-      <properties>
-        <keycloak.version>26.7.3</keycloak.version>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>org.keycloak</groupId>
-          <artifactId>keycloak-quarkus-dist</artifactId>
-          <version>${keycloak.version}</version>
-          <type>tar.gz</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <keycloak.archive>${settings.localRepository}/org/keycloak/keycloak-quarkus-dist/${keycloak.version}/keycloak-quarkus-dist-${keycloak.version}.tar.gz</keycloak.archive>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- The files of a release, including the packages for machines without Java: ./mvnw package -Pdist -DskipTests -->
     <profile>
       <id>dist</id>

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.fixture.BusyMachine;
 import dev.parley.http.cli.fixture.CommandRun;
-import dev.parley.http.cli.fixture.ParleyProcess;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.node.Node;
 import dev.parley.http.node.config.ConfigSources;
@@ -43,7 +42,7 @@ final class ExtractCommandTest {
                 .flag("data.directory", data.toString());
         String keys;
         try (Node node = Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real())) {
-            assertTrue(node.awaitReady(ParleyProcess.PATIENCE), node::missing);
+            assertTrue(node.awaitReady(BusyMachine.TIMEOUT), node::missing);
             run("config set shop/db/price 1.50").output();
             run("config set shop/a~1b [1,null]").output();
             run("config set shopping true").output();

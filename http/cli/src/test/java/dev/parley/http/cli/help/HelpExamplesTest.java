@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.nimbusds.jose.jwk.JWKSet;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.Main;
-import dev.parley.http.cli.fixture.ParleyProcess;
+import dev.parley.http.cli.fixture.BusyMachine;
 import dev.parley.http.cli.node.ClusterLayout;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -119,8 +119,8 @@ final class HelpExamplesTest {
         writeFiles();
         Node node = startNode();
         try {
-            assertTrue(node.awaitReady(ParleyProcess.PATIENCE), node::missing);
-            await().atMost(ParleyProcess.PATIENCE)
+            assertTrue(node.awaitReady(BusyMachine.TIMEOUT), node::missing);
+            await().atMost(BusyMachine.TIMEOUT)
                     .ignoreExceptionsInstanceOf(AssertionError.class)
                     .until(() -> run("status --json").contains("\"role\":\"leader\""));
             assertAll(CommandHelp.examples().stream().<Executable>map(example -> () -> {
@@ -189,7 +189,7 @@ final class HelpExamplesTest {
         }
         if (command.startsWith("audit")) {
             Path log = file("data/node/audit/audit.log");
-            await().atMost(ParleyProcess.PATIENCE)
+            await().atMost(BusyMachine.TIMEOUT)
                     .until(() -> Files.exists(log) && Files.readString(log).endsWith("\n"));
         }
         if (command.equals("token remove")) {

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.config.release;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.cli.fixture.CommandRun;
-import dev.parley.http.cli.fixture.ParleyProcess;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
@@ -212,7 +212,7 @@ final class ReleaseCommandsTest {
     void aTimeSelectsTheLastChangeUpToThatTime() {
         admin("config set shop/live/n 1");
         String good = timeOfLastChange();
-        ParleyProcess.await("a later time", () -> {
+        await("a later time").until(() -> {
             admin("config set shop/live/n 1");
             return !timeOfLastChange().equals(good);
         });

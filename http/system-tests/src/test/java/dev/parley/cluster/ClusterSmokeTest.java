@@ -1,0 +1,41 @@
+package dev.parley.cluster;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.parley.fixture.KvClient;
+import dev.parley.fixture.ParleyProcess;
+import dev.parley.http.TestPorts;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The one test of a real cluster that is cheap enough for every build. {@link ClusterProcessTest} goes much further. */
+final class ClusterSmokeTest {
+    @Test
+    void threeProcessesAgreeAndTwoGoOnWithoutTheThird(@TempDir Path directory) {
+        int port = TestPorts.free(3);
+        try (var client = new KvClient();
+                var cluster = ParleyProcess.start(directory, "cluster", "--port", Integer.toString(port))) {
+            cluster.awaitLine(line -> line.equals("ready"));
+            // A busy machine may cause an election, during which requests are refused.
+            ParleyProcess.await(
+                    "write through n1", () -> client.put(port, "a", "1").status() / 100 == 2);
+            assertEquals("1", firstAnswer(client, port + 1));
+
+            ProcessHandle first = cluster.node("n1");
+            first.destroyForcibly();
+            cluster.awaitLine(line -> line.startsWith("n1 pid=" + first.pid() + " died"));
+            ParleyProcess.await(
+                    "write through n2", () -> client.put(port + 1, "a", "2").status() / 100 == 2);
+            assertEquals("2", firstAnswer(client, port + 2));
+        }
+    }
+
+    /** The first read that is served must already show the last write. */
+    private static String firstAnswer(KvClient client, int port) {
+        KvClient.Answer served = await().until(
+                        () -> client.get(port, "/v1/kv/a"), answer -> answer.status() > 0 && answer.status() < 500);
+        return served.body();
+    }
+}

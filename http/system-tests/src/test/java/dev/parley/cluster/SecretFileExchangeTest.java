@@ -1,0 +1,164 @@
+package dev.parley.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.fixture.KvClient;
+import dev.parley.fixture.ParleyProcess;
+import dev.parley.http.TestPorts;
+import dev.parley.http.api.access.ProcessToken;
+import dev.parley.http.cli.fixture.BusyMachine;
+import dev.parley.http.cli.node.ClusterLayout;
+import dev.parley.http.node.Node;
+import dev.parley.http.node.config.ConfigSources;
+import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.runtime.NodeEnvironment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster with enforced rights exchanges its secret by the steps of the manual. Its nodes are in this process, where they start sooner. */
+@Tag("extended")
+final class SecretFileExchangeTest {
+    private static final String OLD = "the-old-secret-of-all";
+    private static final String NEW = "the-new-secret-of-all";
+    private static final String SHOWS = "Parley-Cluster-Secret: ";
+    private static final String ANN =
+            "Authorization: Basic " + Base64.getEncoder().encodeToString("ann:that-of-ann".getBytes(UTF_8));
+
+    @TempDir
+    Path directory;
+
+    private final int port = TestPorts.free(3);
+    private final Node[] nodes = new Node[3];
+    private final KvClient client = new KvClient();
+
+    @AfterEach
+    void close() {
+        client.close();
+        for (Node node : nodes) {
+            if (node != null) {
+                node.close();
+            }
+        }
+    }
+
+    @Test
+    void theNodesWorkTogetherAfterEachRestartAndTheOldSecretEnds() throws IOException {
+        for (int node = 0; node < nodes.length; node++) {
+            start(node, List.of(OLD));
+        }
+        awaitAll();
+        enforceRights();
+        served(0, "PUT", "/v1/kv/first", "kept", ANN);
+        String signedWithOld = logIn(0);
+
+        for (List<String> lines : List.of(List.of(OLD, NEW), List.of(NEW, OLD), List.of(NEW))) {
+            for (int node = 0; node < nodes.length; node++) {
+                nodes[node].close();
+                start(node, lines);
+                awaitAll();
+                int next = (node + 1) % nodes.length;
+                assertUnderstands(node, next);
+                assertUnderstands(next, node);
+            }
+        }
+
+        for (int node = 0; node < nodes.length; node++) {
+            assertEquals(
+                    "kept", served(node, "GET", "/v1/kv/first", "", SHOWS + NEW).body());
+            assertEquals(
+                    403,
+                    client.send(port + node, "GET", "/internal/v1/join", "", SHOWS + OLD)
+                            .status());
+            assertEquals(
+                    401,
+                    client.send(port + node, "GET", "/v1/kv/first", "", SHOWS + OLD)
+                            .status());
+            assertEquals(
+                    401,
+                    client.send(port + node, "GET", "/v1/kv/first", "", signedWithOld)
+                            .status());
+        }
+    }
+
+    /** A node that has not been restarted yet signs the tokens of its programs with the other secret. */
+    @Test
+    void theTokenOfAProgramCountsWithEveryAdmittedSecret() throws Exception {
+        Path file = Files.write(directory.resolve("secret"), List.of(NEW, OLD));
+        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
+        ClusterLayout.in(directory, 1, port).settings(1, file).forEach(sources::flag);
+        nodes[0] = Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
+        enforceRights();
+        String process = "{\"name\":\"job\",\"kind\":\"heartbeat\",\"arguments\":{\"key\":\"beat\"}}";
+        var token = new ProcessToken(
+                "job",
+                Long.parseLong(served(0, "POST", "/v1/singletons", process, ANN).field("token")));
+
+        for (String secret : List.of(NEW, OLD, "the-secret-of-others")) {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret.getBytes(UTF_8), "HmacSHA256"));
+            String signed = token.text(text -> HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8))));
+            assertEquals(
+                    secret.equals(NEW) || secret.equals(OLD) ? 200 : 401,
+                    client.send(port, "GET", "/v1/members", "", "Authorization: Bearer " + signed)
+                            .status(),
+                    secret);
+        }
+    }
+
+    private void enforceRights() {
+        served(0, "PUT", "/v1/access/users/ann", "{\"roles\":[\"root\"],\"password\":\"that-of-ann\"}", SHOWS + OLD);
+        served(0, "PUT", "/v1/access", "{\"mode\":\"enforce\"}", SHOWS + OLD);
+    }
+
+    private void start(int node, List<String> secrets) throws IOException {
+        Path file = Files.write(directory.resolve("secret-" + node), secrets);
+        var sources = new ConfigSources().environment(BusyMachine.ENVIRONMENT);
+        ClusterLayout.in(directory, nodes.length, port).settings(node + 1, file).forEach(sources::flag);
+        nodes[node] = Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real());
+    }
+
+    private void awaitAll() {
+        for (Node node : nodes) {
+            assertTrue(node.awaitReady(ParleyProcess.PATIENCE), node::waitsFor);
+        }
+    }
+
+    /** The second node takes what the first one writes, sends and signs. */
+    private void assertUnderstands(int from, int to) {
+        String value = served(from, "PUT", "/v1/kv/counted", "", ANN).field("revision");
+        served(to, "GET", "/v1/kv/counted?min_revision=" + value, "", logIn(from));
+        served(from, "GET", "/v1/members/n" + (to + 1) + "/load", "", ANN);
+        String ticket = served(from, "POST", "/v1/access/tickets", "", ANN).field("ticket");
+        served(to, "GET", "/v1/watch?prefix=none&wait=0s&ticket=" + ticket, "", "Accept: application/json");
+    }
+
+    /** @return the header with a token that the node has signed */
+    private String logIn(int node) {
+        String ann = "{\"name\":\"ann\",\"password\":\"that-of-ann\"}";
+        return "Authorization: Bearer "
+                + served(node, "POST", "/v3/auth/authenticate", ann).field("token");
+    }
+
+    /** ZooKeeper may be electing a leader, and every request here may be repeated. */
+    private KvClient.Answer served(int node, String method, String path, String body, String... headers) {
+        KvClient.Answer[] last = new KvClient.Answer[1];
+        ParleyProcess.await("answer to " + path, () -> {
+            last[0] = client.send(port + node, method, path, body, headers);
+            return !List.of(0, 503, 504).contains(last[0].status());
+        });
+        assertEquals(2, last[0].status() / 100, () -> "n" + (node + 1) + " " + method + " " + path + ": " + last[0]);
+        return last[0];
+    }
+}

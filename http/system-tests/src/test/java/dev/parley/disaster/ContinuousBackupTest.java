@@ -1,0 +1,367 @@
+package dev.parley.disaster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.fixture.KvClient;
+import dev.parley.fixture.ParleyProcess;
+import dev.parley.http.TestPorts;
+import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.cert.SecureNodes;
+import dev.parley.http.cli.fixture.BusyMachine;
+import dev.parley.http.cli.shared.client.AccessFile;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StandardOutput;
+import dev.parley.http.cli.shared.terminal.StreamKind;
+import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.node.Node;
+import dev.parley.http.node.config.ConfigSources;
+import dev.parley.http.node.config.NodeConfig;
+import dev.parley.http.node.config.Ports;
+import dev.parley.http.node.config.ZooKeeperPeer;
+import dev.parley.http.node.runtime.NodeEnvironment;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The commands of a continuous backup, against nodes that run in this process. */
+@Tag("extended")
+final class ContinuousBackupTest {
+    private static final int RESTORED = 4;
+    private static final String SECRET = "the-secret-of-this-test";
+
+    @TempDir
+    Path directory;
+
+    private final int port = TestPorts.free(4);
+    private final Map<Integer, Node> nodes = new HashMap<>();
+    private final KvClient client = new KvClient();
+    private final List<Thread> threads = new ArrayList<>();
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final ByteArrayOutputStream followerOutput = new ByteArrayOutputStream();
+    private final Map<String, String> environment = new HashMap<>(Map.of(Endpoint.VARIABLE, url(1)));
+    private volatile boolean writing = true;
+
+    @AfterEach
+    void close() throws InterruptedException {
+        stopThreads();
+        client.close();
+        nodes.values().forEach(Node::close);
+    }
+
+    @Test
+    void aDeletedPrefixIsRestoredAlthoughTheNodeOfTheBackupDied() throws Exception {
+        IntStream.rangeClosed(1, 3).forEach(node -> start(node, "n" + node, true));
+        IntStream.rangeClosed(1, 3).forEach(this::awaitReady);
+        Files.writeString(directory.resolve("key"), "ab".repeat(32));
+        follow("--key-file", path("key"), "--endpoint", url(1) + "," + url(2) + "," + url(3));
+        awaitBackedUp();
+        IntStream.range(0, 4).forEach(writer -> threads.add(Thread.ofPlatform().start(() -> write(writer))));
+        awaitMoreWrites();
+
+        nodes.remove(1).close();
+        awaitMoreWrites();
+        change(2, "PUT", "/v1/config/pool", "50");
+        change(2, "PUT", "/v1/access/roles/auditor", "{\"permissions\":[\"read key orders/*\"]}");
+        Set<String> before = Set.copyOf(acknowledged);
+        Instant moment = Instant.now();
+        ParleyProcess.await("a later time", () -> Instant.now().isAfter(moment.plusMillis(1)));
+        change(2, "DELETE", "/v1/kv?prefix=orders/", "");
+        change(2, "PUT", "/v1/config/pool", "0");
+        change(2, "PUT", "/v1/access/roles/latecomer", "{\"permissions\":[\"read key a\"]}");
+        awaitBackedUp();
+        stopThreads();
+        nodes.values().forEach(Node::close);
+        assertFalse(followerOutput().contains("gap"), this::followerOutput);
+        for (Path piece : pieces("")) {
+            assertFalse(Files.readString(piece, StandardCharsets.ISO_8859_1).contains("orders/"), piece::toString);
+        }
+
+        assertTrue(run(1, "verify", path("backup")).contains("give its key with --key-file"));
+        assertTrue(run(0, "verify", path("backup"), "--key-file", path("key")).startsWith("sound: continuous"));
+        restore(0, "--to-time", moment.toString(), "--key-file", path("key"));
+        start(RESTORED, "restored", false);
+        awaitReady(RESTORED);
+        for (String key : before) {
+            assertEquals(key, client.value(httpPort(RESTORED), key));
+        }
+        assertEquals(
+                "50", client.get(httpPort(RESTORED), "/v1/config/pool").body().strip());
+        assertEquals(
+                200, client.get(httpPort(RESTORED), "/v1/access/roles/auditor").status());
+        assertEquals(
+                404,
+                client.get(httpPort(RESTORED), "/v1/access/roles/latecomer").status());
+
+        String foreign =
+                run(1, "backup", "--follow", path("backup"), "--key-file", path("key"), "--endpoint", url(RESTORED));
+        assertTrue(foreign.contains("use a new directory"), foreign);
+    }
+
+    @Test
+    void aStoppedFollowerContinuesAndReportsWhatItMissed() throws Exception {
+        start(1, "n1", false);
+        awaitReady(1);
+        follow("--endpoint", url(1));
+        awaitBackedUp();
+        stopThreads();
+        change(1, "PUT", "/v1/kv/while-stopped", "x");
+        follow("--endpoint", url(1));
+        long continued = awaitBackedUp();
+        stopThreads();
+        assertEquals(1, pieces("full-").size(), this::followerOutput);
+
+        // After a flush and a restart, the node no longer has these entries in memory.
+        change(1, "PUT", "/v1/kv/missed", "x");
+        change(1, "PUT", "/v1/kv/missed", "y");
+        run(0, "backup", "--out", path("flushes"), "--endpoint", url(1));
+        nodes.remove(1).close();
+        start(1, "n1", false);
+        awaitReady(1);
+        follow("--endpoint", url(1));
+        awaitBackedUp();
+        change(1, "PUT", "/v1/kv/last", "x");
+        awaitBackedUp();
+        stopThreads();
+        assertTrue(followerOutput().contains("has a gap"), this::followerOutput);
+        assertTrue(restore(1, "--to-revision", Long.toString(continued + 1)).contains("after a gap"));
+
+        Path lost = pieces("log-").getLast();
+        Files.delete(lost);
+        assertTrue(run(1, "verify", path("backup")).contains("damaged: " + lost.getFileName() + " is missing"));
+        assertTrue(restore(1).contains(lost.getFileName() + " is missing; nothing was written"));
+        assertFalse(Files.exists(directory.resolve("restored")));
+        assertTrue(restore(0, "--to-revision", Long.toString(continued))
+                .startsWith("restored revision " + continued + " "));
+    }
+
+    @Test
+    void aFollowerNeedsItsRightsOverTlsAndTakesFullBackupsOnSchedule() throws Exception {
+        SecureNodes secure = SecureNodes.in(directory);
+        ConfigSources sources = sources(1, "n1");
+        secure.settings().forEach((setting, value) -> sources.flag(setting.key(), value));
+        nodes.put(1, Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real()));
+        awaitReady(1);
+        String url = "https://127.0.0.1:" + httpPort(1);
+        secure.enforce(url, SECRET);
+        environment.put(Endpoint.VARIABLE, url);
+        environment.put("PARLEY_CA_FILE", secure.authority().toString());
+        // Java keeps the socket factory of the first HTTPS connection, which another test may have made.
+        HttpsURLConnection.setDefaultSSLSocketFactory(
+                Endpoint.trusted(environment).getSocketFactory());
+
+        String anonymous = run(ExitCode.FAILED, "backup", "--follow", path("backup"));
+        assertTrue(anonymous.contains("token"), anonymous);
+        assertEquals(List.of(), pieces("log-"));
+
+        environment.put(AccessFile.VARIABLE, secure.access().toString());
+        follow("--full-every", "1s");
+        awaitBackedUp();
+        long revision = Long.parseLong(run(0, "kv", "put", "a", "x").strip());
+        // Up to ten seconds after an audited request, the node adds a revision of its own for the root of its audit
+        // log.
+        ParleyProcess.await(
+                "a later full backup",
+                () -> lastRevision("full backup of", followerOutput()) >= revision,
+                this::followerOutput);
+        awaitBackedUp();
+        stopThreads();
+
+        assertFalse(followerOutput().contains("gap"), this::followerOutput);
+        assertTrue(pieces("full-").size() >= 2, this::followerOutput);
+        assertTrue(lastRevision("restored", restore(0)) >= lastRevision("full backup of", followerOutput()));
+        String exact = run(0, "restore", path("backup"), "--data", path("exact"), "--to-revision=" + revision);
+        assertEquals(revision, lastRevision("restored", exact));
+    }
+
+    /** The highest revision that the output names after these words, or 0. */
+    private static long lastRevision(String words, String output) {
+        return Pattern.compile(words + " revision (\\d+)")
+                .matcher(output)
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(1)))
+                .max()
+                .orElse(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            backup --follow DIR --out DIR                                     | either --out
+            backup --follow DIR --stale                                       | --stale cannot
+            backup --follow DIR --keep 7                                      | --keep must be a duration
+            backup --out DIR --keep 1h                                        | require --follow
+            restore DIR --data DIR --to-time 2026-03-01T14:29:59              | with a zone
+            restore DIR --data DIR --to-time 2026-03-01T14:29Z --to-revision 1 | --to-time and --to-revision cannot be combined
+            restore DIR --data DIR --to-revision 1                            | require the directory of a continuous backup
+            """)
+    void aWrongCommandIsRefused(String command, String reason) {
+        String output = run(
+                ExitCode.USAGE,
+                Stream.of(command.split(" "))
+                        .map(word -> word.equals("DIR") ? directory.toString() : word)
+                        .toArray(String[]::new));
+        assertTrue(output.contains(reason), output);
+    }
+
+    private void write(int writer) {
+        for (int number = 0; writing; number++) {
+            String key = "orders/" + writer + "-" + number;
+            if (client.put(httpPort(2 + writer % 2), key, key).status() / 100 == 2) {
+                acknowledged.add(key);
+            }
+        }
+    }
+
+    private void awaitMoreWrites() {
+        int wanted = acknowledged.size() + 100;
+        ParleyProcess.await("writes", () -> acknowledged.size() >= wanted, () -> acknowledged.size() + " of " + wanted);
+    }
+
+    /** Repeats the request, because a node may be in an election. */
+    private void change(int node, String method, String target, String body) {
+        ParleyProcess.await(
+                method + " " + target,
+                () -> client.send(httpPort(node), method, target, body, "Content-Type: application/json")
+                                        .status()
+                                / 100
+                        == 2);
+    }
+
+    private void follow(String... flags) {
+        String[] words = Stream.concat(Stream.of("backup", "--follow", path("backup")), Stream.of(flags))
+                .toArray(String[]::new);
+        threads.add(Thread.ofPlatform().start(() -> execute(followerOutput, words)));
+    }
+
+    private String followerOutput() {
+        return followerOutput.toString(StandardCharsets.UTF_8);
+    }
+
+    private void stopThreads() throws InterruptedException {
+        writing = false;
+        if (!threads.isEmpty()) {
+            threads.getFirst().interrupt(); // the follower
+        }
+        for (Thread thread : threads) {
+            assertTrue(thread.join(ParleyProcess.PATIENCE));
+        }
+        threads.clear();
+    }
+
+    /** Waits until the status file says that the present moment can be restored, and returns its revision. */
+    private long awaitBackedUp() {
+        Instant now = Instant.now();
+        ParleyProcess.await(
+                "a backup of the present",
+                () -> {
+                    assertTrue(threads.getFirst().isAlive(), this::followerOutput);
+                    return Instant.parse(status().path("complete_until").asText(Instant.EPOCH.toString()))
+                            .isAfter(now);
+                },
+                () -> status() + " " + followerOutput());
+        return status().path("revision").asLong();
+    }
+
+    private JsonNode status() {
+        try {
+            return Endpoint.readJson(Files.readAllBytes(directory.resolve("backup/status.json")));
+        } catch (IOException notYet) {
+            return Endpoint.JSON.missingNode();
+        }
+    }
+
+    private List<Path> pieces(String prefix) throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve("backup"))) {
+            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private String restore(int exitCode, String... flags) {
+        return run(
+                exitCode,
+                Stream.concat(Stream.of("restore", path("backup"), "--data", path("restored")), Stream.of(flags))
+                        .toArray(String[]::new));
+    }
+
+    private String run(int exitCode, String... words) {
+        var output = new ByteArrayOutputStream();
+        assertEquals(exitCode, execute(output, words), () -> output.toString(StandardCharsets.UTF_8));
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    private int execute(ByteArrayOutputStream output, String... words) {
+        var out = new StandardOutput(output, StreamKind.OTHER);
+
+        return new CommandTree(Terminal.of(
+                        InputStream.nullInputStream(), StreamKind.OTHER, out, output, Map.copyOf(environment)))
+                .run(words);
+    }
+
+    private ConfigSources sources(int node, String data) {
+        return new ConfigSources()
+                .environment(BusyMachine.ENVIRONMENT)
+                .flag("node.id", "n" + node)
+                .flag("cluster.secret", SECRET)
+                .flag("data.directory", path(data))
+                .flag("http.port", Integer.toString(httpPort(node)));
+    }
+
+    private void start(int node, String data, boolean oneOfThree) {
+        ConfigSources sources = sources(node, data);
+        if (oneOfThree) {
+            sources.flag("zookeeper.embedded.server-id", Integer.toString(node))
+                    .flag(
+                            "zookeeper.embedded.peers",
+                            IntStream.rangeClosed(1, 3).mapToObj(this::peer).collect(Collectors.joining(",")));
+        }
+        nodes.put(node, Node.open(NodeConfig.from(sources), "test", NodeEnvironment.real()));
+    }
+
+    private String peer(int node) {
+        Ports ports = Ports.derivedFrom(httpPort(node));
+        return new ZooKeeperPeer(node, "127.0.0.1", ports.quorum(), ports.election(), ports.client(), httpPort(node))
+                .toString();
+    }
+
+    private void awaitReady(int node) {
+        assertTrue(nodes.get(node).awaitReady(ParleyProcess.PATIENCE), nodes.get(node)::waitsFor);
+    }
+
+    private int httpPort(int node) {
+        return port + node - 1;
+    }
+
+    private String url(int node) {
+        return "http://127.0.0.1:" + httpPort(node);
+    }
+
+    private String path(String name) {
+        return directory.resolve(name).toString();
+    }
+}

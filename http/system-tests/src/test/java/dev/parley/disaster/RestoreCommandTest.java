@@ -1,0 +1,103 @@
+package dev.parley.disaster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.node.directory.NodeDirectory;
+import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.OfflineTables;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.proof.RevisionTree;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.table.TableStore;
+import dev.parley.store.view.Hooks;
+import dev.parley.store.view.Processes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator learns about the new id of a restored cluster. The backups are those of released builds. */
+final class RestoreCommandTest {
+    private static final String WITH_TOKENS = "7c754ca1";
+    private static final String WITHOUT_TOKENS = "e7c9db6";
+
+    @TempDir
+    Path directory;
+
+    private CommandRun restore(String release, String data, String flags) throws IOException {
+        Path backup = directory.resolve(data + ".backup");
+        try (InputStream in = new GZIPInputStream(
+                Objects.requireNonNull(getClass().getResourceAsStream("/released/" + release + "/backup.gz")))) {
+            Files.copy(in, backup);
+        }
+        // Without --above, the result would depend on the clock of the machine that took the backup.
+        var run = new CommandRun(
+                Map.of(), "restore " + backup + " --above 1000 --data " + directory.resolve(data) + flags, new byte[0]);
+        assertEquals(0, run.exitCode(), run::errors);
+        return run;
+    }
+
+    @Test
+    void aWarningAppearsOnlyIfTokensBecomeInvalid() throws IOException {
+        String warning = restore(WITH_TOKENS, "new", "").errors();
+        assertTrue(warning.contains("refuses all existing tokens"), warning);
+        assertTrue(warning.contains("--cluster.id parley to keep them"), warning);
+
+        assertEquals("", restore(WITH_TOKENS, "same", " --cluster.id parley").errors());
+        assertEquals("", restore(WITHOUT_TOKENS, "none", "").errors());
+
+        CommandRun json = restore(WITH_TOKENS, "json", " --json");
+        assertEquals("", json.errors());
+        assertEquals(1, Endpoint.JSON.readTree(json.output()).path("warnings").size());
+    }
+
+    @Test
+    void aRestoreNamesTheKeyThatItsSecretsNeed() throws IOException {
+        String warning = restore("cdb01ceb", "sealed", "").errors();
+        assertTrue(warning.matches("(?s).*secrets need the key [0-9a-f]{12}, which is not in the backup.*"), warning);
+    }
+
+    @Test
+    void aRestoreSaysWhatWillStartAndACopyStartsNothing() throws IOException {
+        String plain = restore(WITH_TOKENS, "plain", "").output();
+        assertTrue(plain.contains("will call these hooks") && plain.contains("(--copy stops them): beat"), plain);
+
+        String copy = restore(WITH_TOKENS, "copy", " --copy").output();
+        assertTrue(copy.contains("stopped these processes: beat"), copy);
+        try (TableStore store = OfflineTables.open(directory.resolve("copy/tables"));
+                StateView state = store.view()) {
+            long revision = state.position().revision();
+            assertEquals(0, Hooks.count(state));
+            assertEquals(0, state.count(Keyspace.HOOK, KeyRange.ALL, revision));
+            assertFalse(Processes.find(state, "beat").orElseThrow().run());
+            assertEquals(RevisionTree.recompute(state, revision), new RevisionTree(state).digest(revision));
+        }
+    }
+
+    @Test
+    void theOldClusterIdIsRefusedWithARemedyThatKeepsTheRestoredData() throws IOException {
+        restore(WITHOUT_TOKENS, "data", " --cluster.id other");
+
+        try (var restored = NodeDirectory.open(directory.resolve("data"))) {
+            String message = assertThrows(
+                            StartFailure.class, () -> restored.identity().cluster(Optional.of("parley"), ""))
+                    .getMessage();
+            assertTrue(
+                    message.endsWith("restored under another id, so set cluster.id to other or remove it on every node,"
+                            + " or restore again with --cluster.id"),
+                    message);
+        }
+    }
+}

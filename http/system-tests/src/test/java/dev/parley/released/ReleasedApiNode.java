@@ -1,0 +1,89 @@
+package dev.parley.released;
+
+import dev.parley.fixture.TestProgram;
+import dev.parley.http.TestPorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** A node of one build in a process of its own, with an empty data directory. Killed with its children when closed. */
+final class ReleasedApiNode implements AutoCloseable {
+    private static final String MAIN = "dev.parley.http.cli.Main";
+    private static final Duration START_MAX = Duration.ofSeconds(300);
+
+    /** What the stories expect to be configured. */
+    private static final List<String> SETTINGS = List.of(
+            "--node.labels=zone=a",
+            "--cors.origins=https://app.example",
+            "--processes.commands=say=[\"/bin/echo\",\"{words}\"]");
+
+    private final Process process;
+    private final int port;
+
+    private ReleasedApiNode(Process process, int port) {
+        this.process = process;
+        this.port = port;
+    }
+
+    /** The build that is on the class path. */
+    static List<String> today() {
+        return TestProgram.java(System.getProperty("java.class.path"), MAIN);
+    }
+
+    /** A build that is one runnable jar. */
+    static List<String> jar(Path jar) {
+        return TestProgram.java(jar.toAbsolutePath().toString(), MAIN);
+    }
+
+    /** Returns when the node serves. */
+    static ReleasedApiNode start(List<String> program, Path directory, List<String> moreSettings) throws IOException {
+        int port = TestPorts.free(1);
+        Path out = directory.resolve("out");
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of("dev", "--port", Integer.toString(port), "--data", "data"));
+        command.addAll(SETTINGS);
+        command.addAll(moreSettings);
+        var builder = new ProcessBuilder(command).directory(directory.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("PARLEY_"));
+        builder.redirectErrorStream(true).redirectOutput(out.toFile());
+        var node = new ReleasedApiNode(builder.start(), port);
+        long deadline = System.nanoTime() + START_MAX.toNanos();
+        while (Files.readString(out).lines().noneMatch(line -> line.startsWith("try "))) {
+            if (!node.process.isAlive() || System.nanoTime() > deadline) {
+                node.close();
+                throw new IOException("The node did not start: " + Files.readString(out));
+            }
+            LockSupport.parkNanos(20_000_000);
+        }
+        return node;
+    }
+
+    int port() {
+        return port;
+    }
+
+    @Override
+    public void close() {
+        List<ProcessHandle> children = process.descendants().toList();
+        process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+        process.onExit().join();
+        children.forEach(child -> child.onExit().join());
+    }
+
+    private static boolean isFree(int port) {
+        try (var socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return true;
+        } catch (IOException taken) {
+            return false;
+        }
+    }
+}

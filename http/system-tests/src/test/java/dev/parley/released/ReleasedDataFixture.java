@@ -1,0 +1,121 @@
+package dev.parley.released;
+
+import dev.parley.fixture.TestProgram;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Named;
+
+/** The files that a released build wrote; README.md beside them says what each is. */
+record ReleasedDataFixture(Path folder) {
+    static Stream<Named<ReleasedDataFixture>> all() {
+        return Stream.of("e7c9db6", "7c754ca1", "cdb01ceb", "d2b292a0").map(release -> Named.of(release, of(release)));
+    }
+
+    static ReleasedDataFixture of(String release) {
+        try {
+            return new ReleasedDataFixture(Path.of(Objects.requireNonNull(
+                            ReleasedDataFixture.class.getResource("/released/" + release), "no fixture " + release)
+                    .toURI()));
+        } catch (URISyntaxException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /**
+     * The released build itself: its own classes with the libraries that today's build is tested with. A library that breaks
+     * the old classes shows as a node of the release that does not start.
+     */
+    String classPath() {
+        return Stream.concat(
+                        Stream.of(folder.resolve("classes.jar").toString()),
+                        Arrays.stream(TestProgram.CURRENT.classPath().split(File.pathSeparator))
+                                .filter(entry -> !isOfParley(Path.of(entry))))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static boolean isOfParley(Path entry) {
+        try (var jar = new ZipFile(entry.toFile())) {
+            return jar.stream().anyMatch(file -> file.getName().startsWith("dev/parley/"));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** A text file from the program of the release. */
+    String resource(String name) throws IOException {
+        try (var jar = FileSystems.newFileSystem(folder.resolve("classes.jar"))) {
+            return Files.readString(jar.getPath(name));
+        }
+    }
+
+    /** Whether the release had users and roll-outs; the first one had neither. */
+    boolean hasUsersAndRollouts() {
+        return !folder.endsWith("e7c9db6");
+    }
+
+    /** Whether the release had format level 11, and so trials, issuers, protections and reviews. */
+    boolean hasTrialsAndReviews() {
+        return Stream.of("e7c9db6", "7c754ca1", "cdb01ceb").noneMatch(folder::endsWith);
+    }
+
+    /**
+     * Adds the settings that the fixture needs to a node's arguments: the key of its secrets, and a list of hosts without the issuer and the
+     * receivers that ran only while the fixture was made.
+     */
+    String[] withSettings(String... arguments) {
+        Stream<String> key =
+                Stream.of(folder.resolve("config.key")).filter(Files::exists).map(file -> "--config.key-file=" + file);
+        Stream<String> hosts = hasTrialsAndReviews() ? Stream.of("--hooks.hosts=127.0.0.1:9") : Stream.empty();
+        return Stream.concat(Stream.of(arguments), Stream.concat(key, hosts)).toArray(String[]::new);
+    }
+
+    /** Puts a copy of the data directory of a lone node there. */
+    void unpackData(Path target) {
+        try (var zip = new ZipInputStream(Files.newInputStream(folder.resolve("data.zip")))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = target.resolve(entry.getName());
+                if (entry.isDirectory()) {
+                    Files.createDirectories(file);
+                } else {
+                    Files.createDirectories(file.getParent());
+                    Files.copy(zip, file);
+                }
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Puts the backup there, as the release gave it out. */
+    void unpackBackup(Path target) {
+        try (InputStream backup = new GZIPInputStream(Files.newInputStream(folder.resolve("backup.gz")))) {
+            Files.copy(backup, target);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** What the release answered when it was started on that data directory. */
+    ReleasedDataAnswers dataAnswers() {
+        return ReleasedDataAnswers.in(folder.resolve("data.jsonl"));
+    }
+
+    /** What it answered when the backup was restored into a new cluster. */
+    ReleasedDataAnswers restoredAnswers() {
+        return ReleasedDataAnswers.in(folder.resolve("restored.jsonl"));
+    }
+}
