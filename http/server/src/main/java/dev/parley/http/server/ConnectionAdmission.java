@@ -29,7 +29,7 @@ final class ConnectionAdmission extends Handler.Abstract.NonBlocking {
     private static final int OVERFLOW_CONNECTIONS_MAX = 256;
     private static final int OVERFLOW_REQUESTS_MAX = 128;
 
-    // These sizes are measured by .ci/performance/connection-memory.
+    // These sizes are measured by consistency-tests/benchmarks/connection-memory.
     private static final int REQUEST_BYTES = 7_500;
     private static final int TLS_BYTES = 8_000;
     private static final int THREAD_BYTES = 4_000;
