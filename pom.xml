@@ -26,6 +26,8 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- The same sources give the same bytes in the jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- Runs the build's own Java programs. The plugin finds this name in the toolchain, unless the profile java-of-maven replaces it. -->
+    <build.java>java</build.java>
 
     <archunit.version>1.5.0</archunit.version>
     <axe.version>4.6.3</axe.version>
@@ -463,6 +465,9 @@
                 junit.jupiter.execution.parallel.config.fixed.parallelism = 4
               </configurationParameters>
             </properties>
+            <systemPropertyVariables>
+              <test.classes>${project.build.testOutputDirectory}</test.classes>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- What a test prints goes to target/surefire-reports; the console shows results. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -578,6 +583,16 @@
   </build>
 
   <profiles>
+    <!-- A Maven that runs on a JDK that is new enough selects no toolchain. -->
+    <profile>
+      <id>java-of-maven</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <build.java>${java.home}/bin/java</build.java>
+      </properties>
+    </profile>
     <!-- Runs the tests that ./mvnw verify leaves out, and only those: ./mvnw verify -Pextended -->
     <profile>
       <id>extended</id>
@@ -621,6 +636,47 @@
         <test.excluded.tags/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
+    </profile>
+    <!--
+      .ci/test uses this profile, which compiles only the classes that StaleClasses has deleted. The profile has a directory of its own,
+      because StaleClasses must know what every class in that directory was compiled against.
+    -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <!-- The enforcer's rules and the libraries' licence files matter only for the jar. -->
+        <enforcer.skip>true</enforcer.skip>
+        <mdep.skip>true</mdep.skip>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/quick</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>delete-stale-classes</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${build.java}</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>${project.basedir}/.mvn/build/StaleClasses.java</argument>
+                    <argument>${project.basedir}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!--
       Whatever builds the tests is checked for mistakes that compile; the launcher, which skips them, has its jar sooner. New sources are checked for

@@ -34,7 +34,9 @@ class ReleasedCommandLineTest {
     private static void record(String released, Class<?> recorder, Path file) throws IOException, InterruptedException {
         Path recording = Files.createTempFile("recording", ".txt");
         Process process = java(
-                        released + File.pathSeparator + "target/test-classes", recorder.getName(), file.toString())
+                        released + File.pathSeparator + System.getProperty("test.classes", "target/test-classes"),
+                        recorder.getName(),
+                        file.toString())
                 .redirectOutput(recording.toFile())
                 .start();
         assertEquals(0, process.waitFor());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.fixture.TestProgram;
 import dev.parley.http.TestPorts;
 import java.io.File;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class ReleasedCommandLineReplayTest {
                         Map.of(),
                         List.of("dev", "--port=" + port, "--data=node", "--prometheus.url=" + services.url()));
                 var shell = ReleasedCommandLineProcess.start(
-                        Path.of("target/test-classes").toAbsolutePath() + File.pathSeparator + program,
+                        TestProgram.TEST_CLASSES + File.pathSeparator + program,
                         ReleasedCommandLineShell.class.getName(),
                         home,
                         Map.of("PARLEY_ENDPOINT", url, "XDG_STATE_HOME", state.toString()),

@@ -2,6 +2,7 @@ package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.fixture.TestProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class ReleasedCommandLineTest {
         Process inventory = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
-                        program + File.pathSeparator + "target/test-classes",
+                        program + File.pathSeparator + TestProgram.TEST_CLASSES,
                         ReleasedCommandLineInventory.class.getName())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .redirectOutput(COMMANDS.toFile())
