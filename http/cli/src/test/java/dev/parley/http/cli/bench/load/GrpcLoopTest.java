@@ -57,6 +57,9 @@ final class GrpcLoopTest {
     @Test
     void aGetWithoutItsKeyIsAFailure() throws Exception {
         try (TestServer server = TestServer.start()) {
+            // Until the node has a format level that supports etcd's API, each read of an empty store waits for its
+            // timeout.
+            server.node().useNewestFormat();
             BenchReport gets = run(server, Workload.GET, 1, 1);
             assertEquals(0, gets.operations());
             assertEquals(Set.of("key not found"), gets.failures().keySet());
