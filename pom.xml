@@ -69,7 +69,12 @@
     <!-- 3.9.3 loses data, and 3.9.5 checks no ACL for the request deleteContainer. -->
     <zookeeper.version>3.9.7</zookeeper.version>
 
-    <!-- Tests that need more than a JDK, or that take long, run in the profile "extended". -->
+    <!--
+      Tests that need more than a JDK, or that take long, run in the profile "extended". Those that repeat what other tests check also need
+      the profile "exhaustive".
+    -->
+    <test.exhaustive>false</test.exhaustive>
+    <test.excluded.repetitions>exhaustive</test.excluded.repetitions>
     <test.tags/>
     <test.excluded.tags>extended</test.excluded.tags>
     <!-- Many tests wait for nodes that they started, so this is more than the two cores of CI. -->
@@ -467,6 +472,7 @@
             </properties>
             <systemPropertyVariables>
               <test.classes>${project.build.testOutputDirectory}</test.classes>
+              <test.exhaustive>${test.exhaustive}</test.exhaustive>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- What a test prints goes to target/surefire-reports; the console shows results. -->
@@ -520,6 +526,7 @@
               <includes>
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
+                <include>.mvn/build/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>2.81.0</version>
@@ -599,8 +606,9 @@
       <properties>
         <!-- A cluster and its clients use processor time for as long as they run, so more tests at once take longer in all. -->
         <test.processes>2</test.processes>
+        <skip.prerequisites>false</skip.prerequisites>
         <test.tags>extended</test.tags>
-        <test.excluded.tags/>
+        <test.excluded.tags>${test.excluded.repetitions}</test.excluded.tags>
       </properties>
       <build>
         <plugins>
@@ -617,12 +625,21 @@
                 </goals>
                 <configuration>
                   <executable>${project.basedir}/.ci/check-prerequisites</executable>
+                  <skip>${skip.prerequisites}</skip>
                 </configuration>
               </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Adds the repetitions to either kind of tests: all seeds, all earlier releases, and the tests with the tag "exhaustive". -->
+    <profile>
+      <id>exhaustive</id>
+      <properties>
+        <test.exhaustive>true</test.exhaustive>
+        <test.excluded.repetitions/>
+      </properties>
     </profile>
     <!-- A test that is named with -Dtest runs whatever its tag is, and modules without that test do not fail. -->
     <profile>
@@ -633,7 +650,9 @@
         </property>
       </activation>
       <properties>
+        <test.tags/>
         <test.excluded.tags/>
+        <skip.prerequisites>true</skip.prerequisites>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
@@ -679,17 +698,14 @@
       </build>
     </profile>
     <!--
-      Whatever builds the tests is checked for mistakes that compile; the launcher, which skips them, has its jar sooner. New sources are checked for
-      null, too: the classes named here are older than that check and have findings. The list may only get
-      shorter. Comments break its lines, because the compiler wants it without blanks.
+      .ci/lint/run uses this profile to check all sources with Error Prone, and the main sources with NullAway too. The checks triple the time
+      of a compilation. They have a directory of their own, so that classes from another build never count as checked.
+
+      The classes in unchecked.for.null are older than NullAway's check and have findings. The list may only get shorter. Comments break its
+      lines, because the compiler wants it without blanks.
     -->
     <profile>
       <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!skipTests</name>
-        </property>
-      </activation>
       <properties>
         <set.by.picocli>picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</set.by.picocli>
         <unchecked.for.null><!--
@@ -729,8 +745,31 @@
        -->dev.parley.store.state.PendingChangesScan,<!--
        -->dev.parley.store.table.Catalog,<!--
        -->dev.parley.store.table.file.Table</unchecked.for.null>
+        <mdep.skip>true</mdep.skip>
       </properties>
       <build>
+        <directory>${project.basedir}/target/error-prone</directory>
+        <plugins>
+          <!-- The build's own programs belong to no module. -->
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-programs</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.basedir}/.mvn/build</compileSourceRoots>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=build</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
         <pluginManagement>
           <plugins>
             <plugin>

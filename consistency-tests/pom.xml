@@ -11,11 +11,6 @@
   <artifactId>parley-consistency</artifactId>
   <name>Parley consistency</name>
 
-  <properties>
-    <!-- The toolchain's; see the profile below. -->
-    <variants.java>java</variants.java>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -129,17 +124,6 @@
   </build>
 
   <profiles>
-    <!-- A Maven that runs on a JDK that is new enough selects no toolchain. -->
-    <profile>
-      <id>java-of-maven</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <variants.java>${java.home}/bin/java</variants.java>
-      </properties>
-    </profile>
-
     <!--
       Tests with containers run after the others, on an idle machine. Linux schedules all of Docker's containers as one group, which can
       weigh as little as one thread of the other tests. Beside their hundred runnable threads, nodes in containers then never become ready.
@@ -154,7 +138,7 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <excludedGroups>containers</excludedGroups>
+                  <excludedGroups>containers,${test.excluded.tags}</excludedGroups>
                 </configuration>
               </execution>
               <execution>
@@ -189,7 +173,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${variants.java}</executable>
+                  <executable>${build.java}</executable>
                   <arguments>
                     <argument>${project.basedir}/variants/CompileVariants.java</argument>
                     <argument>${project.basedir}/..</argument>

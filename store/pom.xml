@@ -11,6 +11,11 @@
   <artifactId>parley-store</artifactId>
   <name>Parley store</name>
 
+  <properties>
+    <!-- These tests compute and rarely wait, so more processes than cores would only load and compile the same classes again. -->
+    <test.processes>2</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -56,7 +56,7 @@ final class ConvictCommand implements Callable<Integer> {
             description = "Run only these faulty builds. Default: all.")
     private List<String> names = List.of();
 
-    @Option(names = "--quick", description = "Run only the faulty builds that CI runs.")
+    @Option(names = "--quick", description = "Run only a selection of the faulty builds.")
     private boolean quick;
 
     @Option(

@@ -7,6 +7,6 @@ import dev.parley.consistency.run.Scenario;
  *
  * @param name of the patch in {@code consistency-tests/variants}
  * @param mistake what the wrong build does, for people
- * @param quick whether CI runs it each time
+ * @param quick whether {@code convict --quick} runs it
  */
 public record Variant(String name, String mistake, boolean quick, Scenario scenario) {}

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares checkers with {@link BruteForce} on small random histories. */
 class BruteForceComparisonTest {
-    private static final int HISTORIES = 2000;
+    private static final int HISTORIES = Tier.seeds(2000);
     private static final SearchLimits LIMITS = new SearchLimits(Duration.ofSeconds(20), 64 << 20, 1);
     private static final Json EMPTY = new Json.Obj(Map.of());
 

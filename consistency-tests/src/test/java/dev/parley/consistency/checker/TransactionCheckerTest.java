@@ -31,7 +31,7 @@ class TransactionCheckerTest {
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void aCorrectStoreIsValid(boolean lists) {
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < Tier.seeds(60); seed++) {
             Verdict verdict = check(lists, execute(new Random(seed), lists, 300, 0));
             assertEquals(
                     Validity.VALID, verdict.answer(), () -> verdict.findings().toString());
@@ -42,19 +42,19 @@ class TransactionCheckerTest {
     @CsvSource({"true", "false"})
     void staleReadsAreInvalidExactlyWhenNoSerialOrderExists(boolean lists) {
         int invalid = 0;
-        for (int seed = 0; seed < 3000; seed++) {
+        for (int seed = 0; seed < Tier.seeds(3000); seed++) {
             History history = execute(new Random(seed), lists, 5, 0.25);
             assertSameAsBruteForce(lists, history);
             invalid += check(lists, history).answer() == Validity.INVALID ? 1 : 0;
         }
-        assertTrue(invalid > 100, "too few histories were invalid: " + invalid);
+        assertTrue(invalid > Tier.seeds(100), "too few histories were invalid: " + invalid);
     }
 
     /** A transaction of unknown outcome happened as a whole or not at all, and an aborted one did not. */
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void unknownAndAbortedTransactionsAreJudgedByWhatOthersRead(boolean lists) {
-        for (int seed = 0; seed < 6000; seed++) {
+        for (int seed = 0; seed < Tier.seeds(6000); seed++) {
             History history = execute(new Random(seed), lists, 5, 0.15);
             assertSameAsBruteForce(lists, withoutSomeAnswers(new Random(seed), history));
         }

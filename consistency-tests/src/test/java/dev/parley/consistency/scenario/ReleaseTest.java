@@ -41,7 +41,7 @@ class ReleaseTest {
     @Test
     @Tag("extended")
     void theJarHoldsOfEveryClassThatAVariantChangesTheRightOne() throws IOException {
-        assertTrue(Files.isRegularFile(JAR), "package the module http first");
+        assertTrue(Files.isRegularFile(JAR), "package the module http/cli first");
         TreeSet<String> sources = changedSources();
         assertFalse(sources.isEmpty());
         try (ZipFile jar = new ZipFile(JAR.toFile())) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A round of soaks that can share a cluster; two of {@code flips}, as each round damages another kind of file. */
 @Tag("extended")
+@Tag("exhaustive")
 class SharedSoakProcessTest {
     /** Enough to lose some, where writes are not what makes the round hard. */
     private static final int FEW_WRITES = 40;

@@ -31,7 +31,7 @@ record SoakCase(Soak soak, int rounds, int rate) {
     }
 
     void mustBeValid(Path directory) throws InterruptedException {
-        assertTrue(Files.isRegularFile(JAR), "package the module http first");
+        assertTrue(Files.isRegularFile(JAR), "package the module http/cli first");
         List<String> told = new ArrayList<>();
         Soak.Result result =
                 soak.run(NodeBuild.right(JAVA, JAR), directory.resolve("soak"), rounds, rate, 1, told::add);

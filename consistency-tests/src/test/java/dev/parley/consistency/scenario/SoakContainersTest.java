@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A round of every soak that cuts networks, on containers of the image {@code parley:test}, which docker/build makes. */
 @Tag("extended")
+@Tag("exhaustive")
 @Tag("containers")
 class SoakContainersTest {
     private static final NodeBuild NO_BUILD = NodeBuild.right(Path.of("/bin/false"), Path.of("none.jar"));

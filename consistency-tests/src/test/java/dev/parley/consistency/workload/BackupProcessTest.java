@@ -45,7 +45,7 @@ class BackupProcessTest {
 
     @Test
     void whatIsRestoredIsWhatWasBackedUpAndADamagedArchiveIsFound() throws InterruptedException {
-        assertTrue(Files.isRegularFile(JAR), "package the module http first");
+        assertTrue(Files.isRegularFile(JAR), "package the module http/cli first");
         NodeBuild build = NodeBuild.right(JAVA, JAR);
         try (Cluster cluster = new LocalProcesses(build, 1, directory.resolve("nodes"), Map.of())) {
             RunOutcome right = run(cluster, prefix -> Workloads.named("backup").make(prefix, JAR));

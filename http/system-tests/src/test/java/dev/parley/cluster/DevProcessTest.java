@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +110,7 @@ final class DevProcessTest {
     }
 
     @Test
+    @Tag("extended")
     void aStoppingNodeEndsRunningRequestsAndWaitsForNoClientThatNeverFinishes() throws IOException {
         int port = TestPorts.free(1);
         try (var dev = dev(port)) {

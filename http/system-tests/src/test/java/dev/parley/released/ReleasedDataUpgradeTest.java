@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.TestPorts;
+import dev.parley.store.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("extended")
 @ParameterizedClass
-@MethodSource("dev.parley.released.ReleasedDataFixture#all")
+@MethodSource("releases")
 final class ReleasedDataUpgradeTest {
     private static final int NODES = 3;
     private static final String CHAT = "/v1/chat/rooms/upgrade/messages";
@@ -52,6 +54,15 @@ final class ReleasedDataUpgradeTest {
         this.release = release;
         answers = release.restoredAnswers().lasting();
         released = release.classPath();
+    }
+
+    /** The gate upgrades from the newest release, and from one that has a lower format level and compares no histories. */
+    static Stream<Named<ReleasedDataFixture>> releases() {
+        List<Named<ReleasedDataFixture>> all = ReleasedDataFixture.all().toList();
+        return all.stream()
+                .filter(release -> Tier.isExhaustive()
+                        || release.equals(all.getLast())
+                        || release.getName().equals("cdb01ceb"));
     }
 
     @AfterEach

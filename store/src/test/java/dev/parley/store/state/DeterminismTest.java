@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.Tier;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.EntryCodec.Decoded;
 import dev.parley.store.command.LeaderCommand;
@@ -27,7 +28,7 @@ final class DeterminismTest {
 
     @Test
     void theSameLogGivesTheSameStateAndTheSameAnswersEverywhere() {
-        for (int seed = 0; seed < 10; seed++) {
+        for (int seed = 0; seed < Tier.seeds(10); seed++) {
             List<Bytes> log = log(seed);
             Replay first = new Replay(new TreeStateMap(), 0);
             Replay second = new Replay(new TreeStateMap(), 0);
@@ -42,7 +43,7 @@ final class DeterminismTest {
 
     @Test
     void aCopyOfTheMapIsAllItTakesToGoOn() {
-        for (int seed = 0; seed < 10; seed++) {
+        for (int seed = 0; seed < Tier.seeds(10); seed++) {
             List<Bytes> log = log(seed);
             Replay whole = new Replay(new TreeStateMap(), 0);
             for (int split = 0; split < log.size(); split += 37) {
@@ -60,7 +61,7 @@ final class DeterminismTest {
     @Test
     void whatMergesHaveDroppedOfTheHistoryChangesNoAnswer() {
         long compacted = 0;
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < Tier.seeds(30); seed++) {
             List<Bytes> log = log(seed);
             Replay whole = new Replay(new TreeStateMap(), 0);
             Replay merged = new Replay(new TreeStateMap(), 0);
@@ -77,7 +78,7 @@ final class DeterminismTest {
                     merged.withoutHistoryBelow(compaction).map.dump(),
                     "seed " + seed);
         }
-        assertTrue(compacted > 1_000, "hardly anything was compacted: " + compacted);
+        assertTrue(compacted > Tier.seeds(1_000), "hardly anything was compacted: " + compacted);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.Tier;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.LeaseCommand;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** Thousands of random requests for locks, each judged by {@link NaiveLocks}. */
 final class LockModelTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = Tier.seeds(200);
     private static final int COMMANDS = 150;
     private static final Duration TTL = Duration.ofSeconds(10);
     private static final List<LockName> NAMES = List.of(

@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.Tier;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Key;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Thousands of random commands, each judged by {@link NaiveStore}. */
 final class StateMachineModelTest {
-    private static final int SEEDS = 150;
+    private static final int SEEDS = Tier.seeds(150);
     private static final int BATCHES = 60;
 
     private final Set<Class<?>> outcomesSeen = new HashSet<>();

@@ -3,14 +3,17 @@ package dev.parley.store.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.Tier;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random logs, with flushes and merges that end at random moments, against the map as it is defined. */
@@ -72,8 +75,12 @@ final class RandomScriptTest {
         }
     }
 
+    static LongStream crashSeeds() {
+        return LongStream.range(11, 11 + Tier.seeds(8));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {11, 12, 13, 14, 15, 16, 17, 18})
+    @MethodSource("crashSeeds")
     void aCrashAtAnyStepLosesNothingDurableAndLeavesNothingTorn(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         TableScript script = new TableScript(seed, 30, 4000, seed % 2 == 0);

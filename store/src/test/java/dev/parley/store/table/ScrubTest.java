@@ -9,6 +9,7 @@ import dev.parley.store.table.Scrub.Damage;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -89,6 +90,7 @@ final class ScrubTest {
 
     /** "500 flips of single bytes against the table layer". */
     @Test
+    @Tag("extended")
     void fiveHundredFlippedBitsAreFoundAndNoneGivesAWrongAnswer() {
         flips(500, 2);
     }

@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ class EtcdCasesTest {
             List.of(5));
 
     @Test
+    @Tag("extended")
     void answersAreThoseOfEtcdButForNamedDifferences(@TempDir Path directory) throws IOException, InterruptedException {
         int port = TestPorts.free(1);
         NodeConfig config = NodeConfig.from(new ConfigSources()

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ final class StartingNodeTest {
     }
 
     @Test
+    @Tag("extended")
     void aNodeKnowsFromItsLastRunWhetherRightsAreEnforced() throws Exception {
         String[] ann;
         try (Node node = start(true)) {

@@ -43,6 +43,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -355,6 +356,7 @@ class JavaAppClientTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("extended")
     void aHealthCheckRejectsLaterAndOnlyAFinishedValueIsCached(boolean byPath, @TempDir Path cache) throws IOException {
         String name = "late-" + byPath;
         put(name + "/prod/db/max-size", "20");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.Tier;
 import dev.parley.store.replica.CoreVariant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** To see one seed: {@code -Dsimulation.seed=N} prints its trace. */
 final class SimulationTest {
-    private static final long SEEDS = Long.getLong("simulation.seeds", 2_000);
+    private static final long SEEDS = Long.getLong("simulation.seeds", Tier.seeds(2_000));
     private static final long FIRST = Long.getLong("simulation.first", 1);
     private static final int SEEDS_TO_CONVICT_MAX = 400;
 

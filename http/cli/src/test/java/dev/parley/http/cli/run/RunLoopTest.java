@@ -39,6 +39,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,6 +134,7 @@ final class RunLoopTest {
     }
 
     @Test
+    @Tag("extended")
     void aRejectionThatCouldNotBeDeliveredIsSentAfterTheNextStart() throws Exception {
         String cache = fillCache("cut");
         String rollout = beginRollout("cut/prod/db/pool", "30");

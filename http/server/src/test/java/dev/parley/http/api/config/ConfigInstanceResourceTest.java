@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ConfigInstanceResourceTest {
@@ -74,6 +75,7 @@ final class ConfigInstanceResourceTest {
     }
 
     @Test
+    @Tag("extended")
     void aWaitingInstanceStaysWithoutWritesWhileAnAbsentOneGoes() {
         server.put("/v1/config/orders/prod/pool", "1");
         String tag = server.get(APP + "waiting").header("ETag").orElseThrow();

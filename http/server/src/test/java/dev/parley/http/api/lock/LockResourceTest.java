@@ -21,6 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -282,6 +283,7 @@ class LockResourceTest {
     }
 
     @Test
+    @Tag("extended")
     void aLeaseMadeForALockLivesAsLongAsTheRequestWaits() {
         server.node().replica().seekLeadership(true);
         await(() -> server.node().replica().status().leader());

@@ -15,6 +15,7 @@ import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.Tier;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import java.io.ByteArrayOutputStream;
@@ -446,7 +447,7 @@ final class ConfigFilesCommandTest {
     @Tag("extended")
     void theExportOfARandomTreeShowsNoDifference() throws IOException {
         int lineForms = 0;
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < Tier.seeds(30); seed++) {
             String prefix = "tree" + seed + "/";
             ObjectNode release = Endpoint.JSON.createObjectNode();
             ArrayNode changes = release.putArray("changes");
@@ -473,7 +474,7 @@ final class ConfigFilesCommandTest {
             succeeds("apply", whole, "--to", "/");
             assertEquals(before, server.revision(), "seed " + seed);
         }
-        assertTrue(lineForms >= 20, "only " + lineForms + " exports as properties or env");
+        assertTrue(lineForms >= Tier.seeds(20), "only " + lineForms + " exports as properties or env");
     }
 
     private static void addEntries(String prefix, RandomValues random, int depth, ArrayNode changes) {

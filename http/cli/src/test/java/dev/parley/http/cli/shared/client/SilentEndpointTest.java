@@ -22,6 +22,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -121,6 +122,7 @@ final class SilentEndpointTest {
     }
 
     @Test
+    @Tag("extended")
     void ifAllNodesAreSilentTheyAreNamedAndAWriteIsInDoubt() {
         hang();
         List<String> nodes = List.of("/a", "/b", "/c").stream()
@@ -157,6 +159,7 @@ final class SilentEndpointTest {
     }
 
     @Test
+    @Tag("extended")
     void aWaiterKeepsItsPlaceWhenItsNodeHangs() {
         String token = direct("locks acquire queue --ttl 1h");
         CommandRun first = run("locks acquire queue --ttl 1h");
@@ -180,6 +183,7 @@ final class SilentEndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"expired", "replaced", "revoked"})
+    @Tag("extended")
     void onlyARegistrationThatExpiredReturnsAfterAnOutage(String key) {
         try (CommandRun service = runAt(front.connectString(), "kv put " + key + " mine --ttl 10s --keep-alive")) {
             service.awaitLine(1);
