@@ -65,6 +65,11 @@ public final class Clients {
         return !plan.faults().isEmpty() && hasSucceeded.containsValue(false);
     }
 
+    /** Forgets which kinds of operations have succeeded, because a success before the first fault shows nothing about the faults. */
+    void resetEvidence() {
+        hasSucceeded.clear();
+    }
+
     /** Works in the background until {@link #stop}. */
     public void start() {
         stopped = false;

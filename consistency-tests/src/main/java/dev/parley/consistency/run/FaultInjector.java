@@ -123,6 +123,9 @@ final class FaultInjector {
             context.recorder().note(name, Json.of("begins"), Map.of());
             note(name, "begin", Json.of(fault.begin(context.cluster(), random)));
         });
+        if (pending.size() == faults.size()) {
+            context.clients().resetEvidence();
+        }
         long earliestEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(length / 2 + random.nextInt(length));
         if (begun && judged) {
             awaitMajority(name, fault);
