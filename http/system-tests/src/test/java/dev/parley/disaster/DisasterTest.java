@@ -41,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -459,7 +460,12 @@ final class DisasterTest {
 
     /** The status is refreshed periodically, so its revision can lag behind an acknowledged write. */
     private long revision(int node) {
-        return json(node, "/v1/kv?prefix=k&limit=1").required("revision").asLong();
+        // Stopping another node may have caused an election, during which reads are refused.
+        return Awaitility.await("a revision")
+                .atMost(ParleyProcess.PATIENCE)
+                .until(() -> json(node, "/v1/kv?prefix=k&limit=1"), listing -> listing.has("revision"))
+                .required("revision")
+                .asLong();
     }
 
     private JsonNode status(int node) {
