@@ -28,6 +28,9 @@ spec:
         - alert: ParleyHistoryConflict
           expr: parley_history_conflicts > 0
           annotations: {summary: "{{ $labels.pod }} has detected a node with a different history. Run parley doctor."}
+        - alert: ParleyZooKeeperDataDiffers
+          expr: increase(parley_zookeeper_digest_mismatches_total[10m]) > 0
+          annotations: {summary: "The ZooKeeper server of {{ $labels.pod }} holds different data than its leader."}
         - alert: ParleyLogGrows
           # Half of log.bytes-max.
           expr: parley_log_live_bytes > 32 * 1024 * 1024

@@ -39,6 +39,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final AtomicBoolean diskFull = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CountDownLatch started = new CountDownLatch(1);
+    private final DigestMismatches digestMismatches = new DigestMismatches(this::isServing, System::nanoTime);
     private final QuorumCheck quorumCheck;
     private volatile Server server;
 
@@ -246,8 +247,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         try {
             var storage = new DurableSnapLog(wanted.dataDir(), disk, listener);
             Server begun = standalone
-                    ? StandaloneServer.start(wanted, storage)
-                    : QuorumMember.start(wanted, storage, memberships, quorumCheck, this::memberDied);
+                    ? StandaloneServer.start(wanted, storage, digestMismatches)
+                    : QuorumMember.start(wanted, storage, digestMismatches, memberships, quorumCheck, this::memberDied);
             starting.set(false);
             if (!failures.isEmpty()) {
                 begun.close();
@@ -373,6 +374,16 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     /** Empty while it serves no clients. */
     public Optional<ServingMember> serving() {
         return server.serving();
+    }
+
+    /** ZooKeeper's threads may ask before the constructor has finished. */
+    private boolean isServing() {
+        return started.getCount() == 0 && serving().isPresent();
+    }
+
+    /** How many transactions have left this server's data different from its leader's, not counting those of a synchronization. */
+    public long digestMismatches() {
+        return digestMismatches.count();
     }
 
     public int clientPort() {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.jute.Record;
+import org.apache.zookeeper.DigestWatcher;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.TxnDigest;
@@ -23,14 +24,26 @@ final class ObservedDatabase extends ShortCommitLog {
     /** For the whole process, because a session may outlive a database. */
     private static final AtomicInteger LAST_REQUEST = new AtomicInteger();
 
+    private final DigestWatcher digestWatcher;
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     private final Map<RequestId, Consumer<DataTree.ProcessTxnResult>> expected = new ConcurrentHashMap<>();
 
     private volatile LongConsumer loadListener = zxid -> {};
     private volatile Runnable beforeReplay = () -> {};
 
-    ObservedDatabase(FileTxnSnapLog storage) {
+    /** @param digestWatcher is notified of every digest mismatch */
+    ObservedDatabase(FileTxnSnapLog storage, DigestWatcher digestWatcher) {
         super(storage);
+        this.digestWatcher = digestWatcher;
+    }
+
+    /** ZooKeeper replaces the tree whenever it loads a snapshot. */
+    @Override
+    public DataTree createDataTree() {
+        DataTree tree = super.createDataTree();
+        // The superclass creates the first tree before the field is assigned, so the field must be read later.
+        tree.addDigestWatcher(zxid -> digestWatcher.process(zxid));
+        return tree;
     }
 
     /** @param listener is given the last zxid whenever the database has been read from the disk */

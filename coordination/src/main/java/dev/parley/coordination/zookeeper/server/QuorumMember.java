@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import javax.security.sasl.SaslException;
+import org.apache.zookeeper.DigestWatcher;
 import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -53,12 +54,17 @@ final class QuorumMember implements Server {
         private final MembershipStore memberships;
         private final QuorumCheck quorumCheck;
 
-        Main(EmbeddedConfig config, DurableSnapLog storage, MembershipStore memberships, QuorumCheck quorumCheck) {
+        Main(
+                EmbeddedConfig config,
+                DurableSnapLog storage,
+                DigestWatcher digestWatcher,
+                MembershipStore memberships,
+                QuorumCheck quorumCheck) {
             this.memberships = memberships;
             this.quorumCheck = quorumCheck;
             this.config = config;
             this.storage = storage;
-            this.database = new ObservedDatabase(storage);
+            this.database = new ObservedDatabase(storage, digestWatcher);
         }
 
         @Override
@@ -173,6 +179,7 @@ final class QuorumMember implements Server {
     static QuorumMember start(
             EmbeddedConfig config,
             DurableSnapLog storage,
+            DigestWatcher digestWatcher,
             MembershipStore memberships,
             QuorumCheck quorumCheck,
             Runnable onDeath) {
@@ -184,7 +191,7 @@ final class QuorumMember implements Server {
         } catch (QuorumPeerConfig.ConfigException invalid) {
             throw new IllegalArgumentException("ZooKeeper rejected its settings: " + invalid.getMessage(), invalid);
         }
-        Main main = new Main(config, storage, memberships, quorumCheck);
+        Main main = new Main(config, storage, digestWatcher, memberships, quorumCheck);
         var threads = new MemberThreads(config.myId());
         main.database.beforeReplay(threads::awaitCommitProcessor);
         Thread thread = threads.start(() -> main.run(parsed));

@@ -22,9 +22,16 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
 import org.apache.zookeeper.server.quorum.LearnerHandler;
 import org.apache.zookeeper.server.util.ZxidUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The server in this process while it serves clients, as the leader of its ensemble or as a follower. Any thread. */
 public final class ServingMember {
+    private static final Logger LOG = LoggerFactory.getLogger(ServingMember.class);
+
+    /** A leader resigns when it would have to number a transaction higher than this. */
+    static final long COUNTER_MAX = 0xFFFF_FFFEL;
+
     private final CommittedTree tree;
     private final ZooKeeperServer zooKeeper;
     private final ObservedDatabase database;
@@ -149,5 +156,9 @@ public final class ServingMember {
     void end() {
         tree.end();
         database.forgetWaiting();
+        if (isLeader()
+                && ZxidUtils.getCounterFromZxid(lastProposed.orElseThrow().getAsLong()) == COUNTER_MAX) {
+            LOG.info("ZooKeeper has used up its transaction counter and holds a routine election to reset it");
+        }
     }
 }

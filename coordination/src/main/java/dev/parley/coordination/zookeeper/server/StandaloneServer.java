@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zookeeper.DigestWatcher;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
@@ -35,11 +36,11 @@ final class StandaloneServer implements Server {
     }
 
     /** Takes over {@code storage}. */
-    static StandaloneServer start(EmbeddedConfig config, FileTxnSnapLog storage) {
+    static StandaloneServer start(EmbeddedConfig config, FileTxnSnapLog storage, DigestWatcher digestWatcher) {
         try {
             ProviderRegistry.initialize();
             ServerMetrics.metricsProviderInitialized(NullMetricsProvider.INSTANCE);
-            var database = new ObservedDatabase(storage);
+            var database = new ObservedDatabase(storage, digestWatcher);
             ZooKeeperServer server =
                     new ZooKeeperServer(
                             null,

@@ -108,7 +108,9 @@ final class EmbeddedZooKeeperTest {
 
         // What ZooKeeper does when nobody looks first.
         try (Server careless = StandaloneServer.start(
-                        TestServers.single(data()), new DurableSnapLog(data(), LocalDisk.REAL, failure -> {}));
+                        TestServers.single(data()),
+                        new DurableSnapLog(data(), LocalDisk.REAL, failure -> {}),
+                        zxid -> {});
                 EnsembleConnection connection = TestConnections.open("127.0.0.1:" + careless.clientPort())) {
             int left = connection
                     .curator()

@@ -11,6 +11,7 @@ import dev.parley.coordination.TestConnections;
 import dev.parley.coordination.TestServers;
 import dev.parley.coordination.zookeeper.connection.Ensemble;
 import dev.parley.coordination.zookeeper.connection.EnsembleConnection;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +80,52 @@ final class EnsembleTest {
         Ensemble one = new Ensemble.External(running.get(id).connectString());
         try (EnsembleConnection connection = EnsembleConnection.open(one, TestConnections.CONFIG)) {
             return connection.awaitConnected(withinMillis);
+        }
+    }
+
+    private static ZooKeeperServer internalsOf(EmbeddedZooKeeper server) throws ReflectiveOperationException {
+        Field field = ServingMember.class.getDeclaredField("zooKeeper");
+        field.setAccessible(true);
+        return (ZooKeeperServer) field.get(server.serving().orElseThrow());
+    }
+
+    @Test
+    void aMemberCountsDigestMismatchesOnlyOnceItsDataDiffers() throws Exception {
+        // The member misses so much that it copies a snapshot, which replaces its tree.
+        stop(1);
+        awaitServing(2);
+        EmbeddedZooKeeperTest.write(running.get(2), "missed", 160);
+        start(1, false);
+        EmbeddedZooKeeper member = running.get(1);
+        EmbeddedZooKeeperTest.write(member, "same", 1);
+        assertEquals(0, member.digestMismatches());
+
+        internalsOf(member).getZKDatabase().getDataTree().setData("/same0", new byte[1], 1, 0, 0);
+        EmbeddedZooKeeperTest.write(member, "different", 1);
+
+        assertTrue(member.digestMismatches() > 0);
+        assertEquals(0, running.get(2).digestMismatches());
+    }
+
+    @Test
+    void aLeaderExplainsTheElectionAfterItsCounterRunsOut() throws Exception {
+        EmbeddedZooKeeper leader = running.values().stream()
+                .filter(server -> server.mode() == EmbeddedZooKeeper.Mode.LEADER)
+                .findFirst()
+                .orElseThrow();
+        ZooKeeperServer internals = internalsOf(leader);
+        try (var log = new CapturedLog(ServingMember.class)) {
+            internals.setZxid((internals.getZxid() & ~0xFFFF_FFFFL) | (ServingMember.COUNTER_MAX - 1));
+            // Opening and closing a session are two transactions.
+            TestConnections.open(leader.connectString()).close();
+
+            await().until(() -> !log.lines().isEmpty());
+            EmbeddedZooKeeperTest.write(leader, "after", 1);
+            stopAll();
+            assertEquals(
+                    List.of(
+                            "INFO ZooKeeper has used up its transaction counter and holds a routine election to reset it"),
+                    log.lines());
         }
     }
 

@@ -116,7 +116,7 @@ final class PowerCutTest {
                 disk.logsForced();
             }
         };
-        try (Server server = StandaloneServer.start(TestServers.single(root), storage);
+        try (Server server = StandaloneServer.start(TestServers.single(root), storage, zxid -> {});
                 EnsembleConnection connection = TestConnections.open("127.0.0.1:" + server.clientPort())) {
             write(connection, root);
         }

@@ -44,6 +44,13 @@ record NodeState(
     }
 
     @Override
+    public long zookeeperDigestMismatches() {
+        return server.running()
+                .map(own -> own.ensemble().server().digestMismatches())
+                .orElse(0L);
+    }
+
+    @Override
     public Set<String> alive() {
         return progress.presence().alive();
     }

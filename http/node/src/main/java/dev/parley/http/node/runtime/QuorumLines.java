@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leaves out what ZooKeeper's servers log as warnings and errors whenever one of them starts or stops: that a connection ended, or that
@@ -26,6 +27,9 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
+        if (isCounterRollover(event.getThrowableProxy())) {
+            return FilterReply.DENY;
+        }
         // A follower's sending thread reports the end of its connection as a severe error, through another logger.
         if (!event.getLoggerName().startsWith(SERVERS) && !event.getThreadName().startsWith("LearnerSender")) {
             return FilterReply.NEUTRAL;
@@ -35,5 +39,12 @@ public final class QuorumLines extends Filter<ILoggingEvent> {
                 ? TALKATIVE.contains(event.getLoggerName()) && event.getLevel() != Level.ERROR
                 : ENDS.contains(thrown.getClassName());
         return usual ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+
+    /** ZooKeeper calls this routine event a severe error. {@code ServingMember} logs an accurate line instead. */
+    private static boolean isCounterRollover(@Nullable IThrowableProxy thrown) {
+        return thrown != null
+                && (thrown.getClassName().equals(SERVERS + "Leader$XidRolloverException")
+                        || isCounterRollover(thrown.getCause()));
     }
 }

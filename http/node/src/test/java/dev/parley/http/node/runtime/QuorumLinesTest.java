@@ -10,6 +10,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import org.apache.zookeeper.server.quorum.Leader.XidRolloverException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +27,14 @@ final class QuorumLinesTest {
         assertEquals(FilterReply.DENY, reply(SERVERS + "LearnerHandler", Level.ERROR, new EOFException()));
         assertEquals(FilterReply.DENY, reply(SERVERS + "QuorumCnxManager", Level.WARN, new ConnectException()));
         assertEquals(FilterReply.DENY, reply(SERVERS + "QuorumPeer", Level.WARN, null));
+    }
+
+    @Test
+    void theRolloverOfTheTransactionCounterIsNoError() {
+        String logger = "org.apache.zookeeper.server.ZooKeeperCriticalThread";
+        var rollover = new Exception(new XidRolloverException("rolled over"));
+        assertEquals(FilterReply.DENY, reply(logger, Level.ERROR, rollover));
+        assertEquals(FilterReply.NEUTRAL, reply(logger, Level.ERROR, new Exception(new IOException("no space"))));
     }
 
     @Test

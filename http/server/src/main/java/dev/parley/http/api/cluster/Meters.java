@@ -65,6 +65,10 @@ public final class Meters {
                 "parley.zookeeper.connected",
                 "Whether this node is connected to ZooKeeper (1) or not (0).",
                 () -> bit(facts.zookeeper().state().equals("connected")));
+        FunctionCounter.builder("parley.zookeeper.digest.mismatches", facts, NodeFacts::zookeeperDigestMismatches)
+                .description(
+                        "Number of digest mismatches that this node's ZooKeeper server found while it was serving.")
+                .register(registry);
         gauge("parley.peers.suspected", "Number of peers that are not responding to probes.", () -> facts.suspected()
                 .size());
         gauge(

@@ -64,6 +64,11 @@ public interface NodeFacts {
         return 0;
     }
 
+    /** How many digest mismatches this node's ZooKeeper server has found while it served; 0 if the node has no server. */
+    default long zookeeperDigestMismatches() {
+        return 0;
+    }
+
     /** The largest log entry that ZooKeeper accepts; empty until the node has found that out. */
     default OptionalInt entryBytesMax() {
         return OptionalInt.empty();

@@ -52,6 +52,7 @@ final class MetricsResourceTest {
         String scrape = reply.body();
         assertEquals(1, value(scrape, "parley_ready"));
         assertEquals(1, value(scrape, "parley_zookeeper_connected"));
+        assertEquals(0, value(scrape, "parley_zookeeper_digest_mismatches_total"));
         assertTrue(value(scrape, "parley_revision") >= 1);
         assertTrue(value(scrape, "parley_applied_index") >= 1);
         assertTrue(value(scrape, "parley_log_live_bytes") > 0);
