@@ -15,5 +15,7 @@ public enum Ability {
     /** Nodes can join and leave. */
     MEMBERSHIP,
     /** The voters of an embedded ensemble can be changed, and its nodes can be killed and cut off meanwhile. */
-    VOTERS
+    VOTERS,
+    /** The file calls of a node can be stalled or slowed. */
+    DISK_DELAYS
 }

@@ -20,6 +20,14 @@ public final class Directories {
         }
     }
 
+    static Path realPath(Path directory) {
+        try {
+            return directory.toRealPath();
+        } catch (IOException missing) {
+            throw new UncheckedIOException(missing);
+        }
+    }
+
     /** Makes a new directory among the temporary files of this machine. */
     public static Path temporary(String prefix) {
         try {

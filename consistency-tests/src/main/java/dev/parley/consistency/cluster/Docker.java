@@ -36,11 +36,15 @@ import org.testcontainers.utility.DockerImageName;
  * These stay the same when it is killed and started, and its data can be reached while it is down. Needs root, because disks are mounted and damaged.
  */
 public final class Docker implements Cluster {
+    /** The data directory of a node, inside its container. */
+    public static final String DATA_DIRECTORY = "/var/lib/parley";
+
     private static final int HTTP_PORT = 7070;
     private static final int USER = 7070;
     private static final int DISK_MIB = 192;
     private static final String SECRET = "a-secret-for-the-suite-only";
     private static final String OVERLAY = "/opt/parley/overlay";
+    private static final String DISK_DELAYS = "/disk-delays";
 
     /** The entry point of the image with another class path. */
     private static final String WRONG_PARLEY = "exec java --enable-native-access=ALL-UNNAMED"
@@ -77,6 +81,7 @@ public final class Docker implements Cluster {
      * @param smallDisks whether each node has a disk of {@value #DISK_MIB} MiB, which can be filled
      * @param secure whether the nodes require TLS and enforce access control; ZooKeeper must then be embedded
      * @param overlay classes that take precedence over those of the image's jar and make the nodes wrong on purpose
+     * @param diskDelays whether the nodes' file calls can be stalled or slowed, which requires a C compiler
      */
     public record Kind(
             String image,
@@ -86,7 +91,21 @@ public final class Docker implements Cluster {
             boolean shiftableClocks,
             boolean smallDisks,
             boolean secure,
-            Optional<Path> overlay) {}
+            Optional<Path> overlay,
+            boolean diskDelays) {
+
+        public Kind(
+                String image,
+                int nodes,
+                int servers,
+                Map<String, String> environment,
+                boolean shiftableClocks,
+                boolean smallDisks,
+                boolean secure,
+                Optional<Path> overlay) {
+            this(image, nodes, servers, environment, shiftableClocks, smallDisks, secure, overlay, false);
+        }
+    }
 
     /** Starts the containers. Their data go to {@code directory}, which is created. They are also removed when this process is terminated. */
     public Docker(Kind kind, Path directory) {
@@ -175,7 +194,13 @@ public final class Docker implements Cluster {
                 })
                 .waitingFor(new StartedIsEnough());
         return new DockerMachine(
-                name, URI.create("tcp://" + address + ":2181"), address, disk, container, Optional.empty());
+                name,
+                URI.create("tcp://" + address + ":2181"),
+                address,
+                disk,
+                container,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private DockerMachine machine(String name, String address, Map<String, String> place) {
@@ -187,7 +212,7 @@ public final class Docker implements Cluster {
         settings.put("PARLEY_CLUSTER_ID", "consistency");
         settings.put("PARLEY_CLUSTER_SECRET", SECRET);
         settings.put("PARLEY_HTTP_ADVERTISE_URL", scheme + name + ":" + HTTP_PORT);
-        settings.put("PARLEY_LOGGING_FILE", "/var/lib/parley/parley.log");
+        settings.putIfAbsent("PARLEY_LOGGING_FILE", "/var/lib/parley/parley.log");
         settings.put("PARLEY_HTTP_STOP_DELAY", "0s"); // Clients of the suite go to another node by themselves.
         settings.putIfAbsent("PARLEY_ZOOKEEPER_SESSION_TIMEOUT", "4s");
         settings.putIfAbsent("PARLEY_STORAGE_RESERVE", "16MiB"); // Small, because the disks are.
@@ -196,7 +221,7 @@ public final class Docker implements Cluster {
                 "PARLEY_JAVA_OPTIONS",
                 "-Xmx320m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
         settings.putAll(place);
-        List<Bind> binds = new ArrayList<>(List.of(new Bind(disk.toString(), new Volume("/var/lib/parley"))));
+        List<Bind> binds = new ArrayList<>(List.of(new Bind(disk.toString(), new Volume(DATA_DIRECTORY))));
         kind.overlay()
                 .ifPresent(overlay -> binds.add(new Bind(overlay.toString(), new Volume(OVERLAY), AccessMode.ro)));
         security.ifPresent(secure -> {
@@ -214,6 +239,13 @@ public final class Docker implements Cluster {
             settings.put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
             settings.put("DONT_FAKE_MONOTONIC", "1");
         }
+        Optional<DiskDelays> diskDelays = Optional.empty();
+        if (kind.diskDelays()) {
+            Path control = directory.resolve(name + "-delays");
+            diskDelays = Optional.of(DiskDelays.install(control, Path.of(DATA_DIRECTORY)));
+            binds.add(new Bind(control.toString(), new Volume(DISK_DELAYS)));
+            DiskDelays.preload(settings, Path.of(DISK_DELAYS));
+        }
         // The container is closed by its machine.
         @SuppressWarnings("resource")
         GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(kind.image()))
@@ -227,7 +259,8 @@ public final class Docker implements Cluster {
                             .withCmd("node"));
                 })
                 .waitingFor(new StartedIsEnough());
-        return new DockerMachine(name, URI.create(scheme + "127.0.0.1:" + port), address, disk, container, security);
+        return new DockerMachine(
+                name, URI.create(scheme + "127.0.0.1:" + port), address, disk, container, security, diskDelays);
     }
 
     private void configure(CreateContainerCmd command, String name, String address, int port, List<Bind> binds) {
@@ -237,6 +270,8 @@ public final class Docker implements Cluster {
                 .withHostConfig(host.withPortBindings(new PortBinding(
                                 Ports.Binding.bindIpAndPort("127.0.0.1", port), ExposedPort.tcp(HTTP_PORT)))
                         .withBinds(binds)
+                        // A node that runs programs needs an init process, which reaps their orphans.
+                        .withInit(kind.environment().containsKey("PARLEY_PROCESSES_COMMANDS"))
                         .withSysctls(kind.secure() ? SMALL_SEND_BUFFERS : Map.of())
                         .withCapAdd(Capability.NET_ADMIN));
     }
@@ -306,6 +341,9 @@ public final class Docker implements Cluster {
         }
         if (smallDisks) {
             abilities.add(Ability.SMALL_DISK);
+        }
+        if (kind.diskDelays()) {
+            abilities.add(Ability.DISK_DELAYS);
         }
         if (Files.isDirectory(directory.resolve("n1-clock"))) {
             abilities.add(Ability.CLOCK);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container;
 import org.testcontainers.containers.ExecConfig;
@@ -30,6 +31,7 @@ final class DockerMachine implements Machine {
     private final Path disk;
     private final GenericContainer<?> container;
     private final Optional<DockerSecurity> security;
+    private final Optional<DiskDelays> diskDelays;
 
     DockerMachine(
             String name,
@@ -37,13 +39,15 @@ final class DockerMachine implements Machine {
             String address,
             Path disk,
             GenericContainer<?> container,
-            Optional<DockerSecurity> security) {
+            Optional<DockerSecurity> security,
+            Optional<DiskDelays> diskDelays) {
         this.name = name;
         this.url = url;
         this.address = address;
         this.disk = disk;
         this.container = container;
         this.security = security;
+        this.diskDelays = diskDelays;
     }
 
     void create() {
@@ -175,10 +179,27 @@ final class DockerMachine implements Machine {
         return printed() + "\n-- last lines of parley.log --\n" + written();
     }
 
+    @Override
+    public List<String> searchLog(String text) {
+        return Stream.concat(
+                        allPrinted().lines().filter(line -> line.contains(text)),
+                        LogSearch.inDataDirectory(disk, text).stream())
+                .toList();
+    }
+
+    @Override
+    public DiskDelays diskDelays() {
+        return diskDelays.orElseGet(Machine.super::diskDelays);
+    }
+
     private String printed() {
+        String log = allPrinted();
+        return log.substring(Math.max(0, log.length() - LOG_CHARACTERS));
+    }
+
+    private String allPrinted() {
         try {
-            String log = container.getLogs();
-            return log.substring(Math.max(0, log.length() - LOG_CHARACTERS));
+            return container.getLogs();
         } catch (RuntimeException none) {
             return "";
         }

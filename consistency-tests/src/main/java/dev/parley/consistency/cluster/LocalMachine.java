@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A node or ZooKeeper server as a process of this machine. */
 final class LocalMachine implements Machine {
@@ -25,6 +26,7 @@ final class LocalMachine implements Machine {
     private final Path log;
     private final int zooKeeperPort;
     private Optional<Process> started = Optional.empty();
+    private Optional<DiskDelays> diskDelays = Optional.empty();
     private boolean paused;
 
     /**
@@ -91,6 +93,17 @@ final class LocalMachine implements Machine {
         settings.put(variable, change.apply(settings.getOrDefault(variable, "")));
     }
 
+    /** Makes the file calls of the following starts subject to {@link #diskDelays}. */
+    void installDiskDelays(Path control, Path data) {
+        diskDelays = Optional.of(DiskDelays.install(control, data));
+        DiskDelays.preload(settings, control);
+    }
+
+    @Override
+    public DiskDelays diskDelays() {
+        return diskDelays.orElseGet(Machine.super::diskDelays);
+    }
+
     private Process process() {
         return started.orElseThrow(() -> new ClusterException(name + " was never started"));
     }
@@ -135,6 +148,13 @@ final class LocalMachine implements Machine {
     public String log() {
         Path written = Path.of(settings.get("PARLEY_DATA_DIRECTORY"), "parley.log");
         return end(log) + "\n-- last lines of parley.log --\n" + end(written);
+    }
+
+    @Override
+    public List<String> searchLog(String text) {
+        Path data = Path.of(settings.get("PARLEY_DATA_DIRECTORY"));
+        return Stream.concat(LogSearch.inFile(log, text).stream(), LogSearch.inDataDirectory(data, text).stream())
+                .toList();
     }
 
     private static String end(Path file) {

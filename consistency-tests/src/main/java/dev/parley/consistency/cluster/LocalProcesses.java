@@ -3,6 +3,7 @@ package dev.parley.consistency.cluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class LocalProcesses implements Cluster {
     private final List<Machine> guests = new ArrayList<>();
     private final NodeBuild build;
     private final Map<String, String> guestSettings;
+    private final boolean diskDelays;
     private int joined;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReservedPorts reserved = new ReservedPorts();
@@ -31,6 +33,16 @@ public final class LocalProcesses implements Cluster {
      * @param environment variables of every node
      */
     public LocalProcesses(NodeBuild build, int nodes, Path directory, Map<String, String> environment) {
+        this(build, nodes, directory, environment, false);
+    }
+
+    /** @param diskDelays whether the nodes' file calls can be stalled or slowed, which requires a C compiler */
+    public LocalProcesses(
+            NodeBuild build, int nodes, Path directory, Map<String, String> environment, boolean diskDelays) {
+        if (diskDelays) {
+            DiskDelays.requireCompiler();
+        }
+        this.diskDelays = diskDelays;
         this.directory = directory;
         this.build = build;
         List<int[]> ports =
@@ -64,6 +76,11 @@ public final class LocalProcesses implements Cluster {
         }
         Directories.create(directory);
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+        if (diskDelays) {
+            Path real = Directories.realPath(directory);
+            machines.forEach(machine ->
+                    machine.installDiskDelays(real.resolve(machine.name() + "-delays"), real.resolve(machine.name())));
+        }
         machines.forEach(Machine::start);
     }
 
@@ -88,10 +105,15 @@ public final class LocalProcesses implements Cluster {
 
     @Override
     public Set<Ability> abilities() {
+        Set<Ability> abilities = EnumSet.of(Ability.PROCESS, Ability.DISK);
         // A single node runs ZooKeeper for itself only, so that no other node can join.
-        return machines.size() > 1
-                ? Set.of(Ability.PROCESS, Ability.DISK, Ability.MEMBERSHIP)
-                : Set.of(Ability.PROCESS, Ability.DISK);
+        if (machines.size() > 1) {
+            abilities.add(Ability.MEMBERSHIP);
+        }
+        if (diskDelays) {
+            abilities.add(Ability.DISK_DELAYS);
+        }
+        return abilities;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.parley.consistency.cluster;
 
 import java.net.URI;
+import java.util.List;
 
 /** A node or ZooKeeper server of a cluster under test. Methods return when they have taken effect. Used by one thread at a time. */
 public interface Machine {
@@ -39,6 +40,20 @@ public interface Machine {
 
     /** Returns what the process has logged; the end of it when it is long. */
     String log();
+
+    /** Returns the lines that contain a text, from as much of the log as the machine keeps. */
+    default List<String> searchLog(String text) {
+        return log().lines().filter(line -> line.contains(text)).toList();
+    }
+
+    /**
+     * Returns the controls that stall or slow the node's file calls.
+     *
+     * @throws ClusterException if the cluster lacks {@link Ability#DISK_DELAYS}
+     */
+    default DiskDelays diskDelays() {
+        throw new ClusterException("the disk of " + name() + " cannot be stalled or slowed");
+    }
 
     /**
      * Runs a shell script as root in the container of the node and returns what it prints.

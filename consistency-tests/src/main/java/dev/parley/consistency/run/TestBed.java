@@ -30,20 +30,36 @@ public record TestBed(NodeBuild build, Path directory, boolean containers) {
 
     /** Starts nodes as containers, whose network can be disturbed. */
     public Cluster containers(int count, Map<String, String> settings) {
-        return containers(count, settings, false);
+        return containers(count, settings, false, false);
     }
 
     /** Starts containers that require TLS and enforce access control. */
     public Cluster secureContainers(int count, Map<String, String> settings) {
-        return containers(count, settings, true);
+        return containers(count, settings, true, false);
     }
 
-    private Cluster containers(int count, Map<String, String> settings, boolean secure) {
+    /** Starts nodes whose file calls can be stalled or slowed. Nodes with TLS and access control are always containers. */
+    public Cluster nodesWithDiskDelays(int count, Map<String, String> settings, boolean secure) {
+        return containers || secure
+                ? containers(count, settings, secure, true)
+                : new LocalProcesses(build, count, directory, withDefaults(settings), true);
+    }
+
+    private Cluster containers(int count, Map<String, String> settings, boolean secure, boolean diskDelays) {
         if (!DockerEngine.answers()) {
             throw new ClusterException("this run needs containers, but Docker is not available");
         }
         return new Docker(
-                new Docker.Kind(build.image(), count, 0, withDefaults(settings), false, false, secure, build.overlay()),
+                new Docker.Kind(
+                        build.image(),
+                        count,
+                        0,
+                        withDefaults(settings),
+                        false,
+                        false,
+                        secure,
+                        build.overlay(),
+                        diskDelays),
                 directory);
     }
 
