@@ -1,6 +1,7 @@
 package dev.parley.consistency.cli;
 
 import dev.parley.consistency.client.Api;
+import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.Docker;
 import dev.parley.consistency.cluster.DockerEngine;
@@ -141,8 +142,9 @@ final class RunnerOptions {
             return new EtcdProcesses(Path.of(etcd), nodes, directory);
         }
         Map<String, String> settings = Faults.settings(faults);
+        boolean diskDelays = Faults.need(Ability.DISK_DELAYS, faults);
         return switch (runner) {
-            case "process" -> new LocalProcesses(builds.processes(variant), nodes, directory, settings);
+            case "process" -> new LocalProcesses(builds.processes(variant), nodes, directory, settings, diskDelays);
             case "docker" -> {
                 NodeBuild build = builds.containers(variant);
                 List<String> single = Faults.single(faults);
@@ -155,7 +157,8 @@ final class RunnerOptions {
                                 single.contains("clock"),
                                 single.contains("disk-full"),
                                 secured,
-                                build.overlay()),
+                                build.overlay(),
+                                diskDelays),
                         directory);
             }
             default -> throw new IllegalArgumentException("--runner must be docker or process, not " + runner);

@@ -50,7 +50,7 @@ final class SuiteCommand implements Callable<Integer> {
 
         @Option(
                 names = "--full",
-                description = "Run each workload with each of six groups of faults. This takes more than an hour.")
+                description = "Run each workload with each of seven groups of faults. This takes more than an hour.")
         private boolean full;
     }
 
@@ -71,8 +71,8 @@ final class SuiteCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "GROUP",
             description =
-                    "With --full, run only these groups: process, network, clock, disk, membership, voters, secure,"
-                            + " old-copy, lost-majority.")
+                    "With --full, run only these groups: process, network, clock, disk, stall, membership, voters,"
+                            + " secure, old-copy, lost-majority.")
     private List<String> groups = List.of();
 
     @Option(

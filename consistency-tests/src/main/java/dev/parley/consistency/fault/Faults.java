@@ -1,5 +1,7 @@
 package dev.parley.consistency.fault;
 
+import dev.parley.consistency.cluster.Ability;
+import dev.parley.consistency.cluster.FileKind;
 import dev.parley.consistency.fault.DiskDamage.Damage;
 import dev.parley.consistency.fault.LeaderFault.Leader;
 import dev.parley.consistency.fault.Partition.Shape;
@@ -94,6 +96,24 @@ public final class Faults {
                 VoterChanges::new);
         add("clock", "shifts a node's wall clock by up to a day", ClockShift::new);
         add("disk-full", "fills a node's disk", DiskFull::new);
+        add(
+                "stall-leader-disk",
+                "blocks the writes or fsyncs to the whole disk of the ZooKeeper leader",
+                () -> new DiskStall(FileKind.ALL, ZooKeeperRole.LEADER));
+        add(
+                "stall-follower-disk",
+                "blocks the writes or fsyncs to the whole disk of a ZooKeeper follower",
+                () -> new DiskStall(FileKind.ALL, ZooKeeperRole.FOLLOWER));
+        stall("stall-zookeeper-files", FileKind.ZOOKEEPER, Map.of());
+        stall("stall-tables", FileKind.TABLES, Map.of());
+        stall("stall-identity", FileKind.IDENTITY, Map.of());
+        stall("stall-audit", FileKind.AUDIT, Map.of("PARLEY_AUDIT_LEVEL", "writes"));
+        stall("stall-chat", FileKind.CHAT, Map.of());
+        add(
+                "stall-log",
+                "blocks the log of a ZooKeeper follower, and pauses the leader to force an election",
+                LogStall::new);
+        add("slow-disks", "adds 300 ms to every fsync of every node", SlowDisks::new);
         add("wipe-tables", "deletes a node's table files", () -> new DiskDamage(Damage.WIPE_TABLES));
         add(
                 "wipe-zookeeper",
@@ -121,6 +141,14 @@ public final class Faults {
         ENTRIES.put(name, new Entry(summary, make, settings));
     }
 
+    private static void stall(String name, FileKind files, Map<String, String> settings) {
+        add(
+                name,
+                "stalls the " + files.description() + " of the ZooKeeper leader or a follower",
+                () -> new DiskStall(files, ZooKeeperRole.values()),
+                settings);
+    }
+
     private static void partition(String summary, Shape shape) {
         add("partition-" + shape, summary, () -> new Partition(List.of(shape)));
     }
@@ -142,6 +170,11 @@ public final class Faults {
                 .flatMap(name -> Optional.ofNullable(ENTRIES.get(name)).stream())
                 .forEach(entry -> settings.putAll(entry.settings()));
         return settings;
+    }
+
+    /** Whether one of these faults, which may be joined by {@code +}, needs the ability. */
+    public static boolean need(Ability ability, List<String> names) {
+        return single(names).stream().flatMap(name -> named(name).stream()).anyMatch(fault -> fault.needs() == ability);
     }
 
     /** Whether one of these faults can remove a node or its vote, after which a majority of the machines need not be a quorum. */

@@ -75,6 +75,16 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
                         "kill-in-flush",
                         "wipe-zookeeper",
                         "compact"));
+        GROUPS.put(
+                "stall",
+                List.of(
+                        "stall-leader-disk",
+                        "slow-disks",
+                        "stall-tables",
+                        "stall-follower-disk",
+                        "stall-log",
+                        "stall-zookeeper-files",
+                        "stall-identity"));
         GROUPS.put("membership", List.of("grow", "shrink"));
     }
 

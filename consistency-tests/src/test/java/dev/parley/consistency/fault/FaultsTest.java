@@ -1,6 +1,7 @@
 package dev.parley.consistency.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.cluster.Ability;
@@ -19,6 +20,12 @@ class FaultsTest {
         });
         assertTrue(Faults.named("no-such-fault").isEmpty());
         assertTrue(Faults.named("kill+no-such-fault").isEmpty());
+    }
+
+    @Test
+    void onlyFaultsThatDelayFileCallsNeedTheCompiler() {
+        assertTrue(Faults.need(Ability.DISK_DELAYS, List.of("pause", "kill+stall-tables")));
+        assertFalse(Faults.need(Ability.DISK_DELAYS, List.of("pause", "kill+disk-full")));
     }
 
     @Test

@@ -26,7 +26,7 @@ class SuiteRunTest {
     }
 
     @Test
-    void theQuickSuiteHasEveryWorkloadAndTheFullOneEveryWorkloadSixTimes() {
+    void theQuickSuiteHasEveryWorkloadAndTheFullOneEveryWorkloadSevenTimes() {
         assertEquals(
                 WORKLOADS.size(),
                 SuiteRun.quick(WORKLOADS).stream()
@@ -34,7 +34,7 @@ class SuiteRunTest {
                         .distinct()
                         .count());
         assertEquals(
-                6 * WORKLOADS.size(),
+                7 * WORKLOADS.size(),
                 SuiteRun.full(WORKLOADS).stream()
                         .filter(run ->
                                 run.apis().equals(List.of(Api.PARLEY)) && !run.changesVoters() && !run.isDisaster())
