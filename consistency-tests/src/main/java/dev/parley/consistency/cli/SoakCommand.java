@@ -21,14 +21,14 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "soak",
-        description = "Runs soak tests, which repeat severe failures while clients write. Network partitions use"
-                + " containers; all other soak tests use local processes.",
+        description = "Runs soak tests, which repeat severe failures while clients write. Network partitions and"
+                + " TLS use containers; all other soak tests use local processes.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
             "After each round, every node must have every acknowledged write exactly once. Running all"
                     + " soak tests takes more than an hour.",
-            "Exits with 0 if every round passed, with 1 if a write was lost or duplicated, and with 2"
+            "Exits with 0 if every round passed, with 1 if a guarantee was violated, and with 2"
                     + " if a soak test was inconclusive."
         })
 final class SoakCommand implements Callable<Integer> {

@@ -16,4 +16,9 @@ interface Round {
 
     /** Checks what the reads of the workload do not show. All nodes are ready again, and no client writes. */
     default void verify(TestContext context) {}
+
+    /** Returns a line about all rounds so far, or an empty string if there is nothing to add to their own lines. */
+    default String summary() {
+        return "";
+    }
 }

@@ -49,6 +49,9 @@ record Rounds(Round round, int count, Consumer<String> progress, Path directory)
                         new Finding("no-evidence", "", "round " + (shown + 1) + ": " + nothingShown.getMessage())));
             }
         }
+        if (shown > 0 && !round.summary().isEmpty()) {
+            progress.accept(round.summary());
+        }
         context.addFact(SHOWN, Json.of(shown));
         context.addFact(READY_AFTER_MILLIS, new Json.Array(readyAfterMillis));
     }

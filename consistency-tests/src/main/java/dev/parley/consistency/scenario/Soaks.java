@@ -123,7 +123,28 @@ public final class Soaks {
                     "singletons-pause",
                     "kills a node that runs singletons and programs, or pauses it for three session timeouts",
                     20,
-                    SingletonPauseRound::start));
+                    SingletonPauseRound::start),
+            new Soak(
+                    "disk-stalls",
+                    "stalls one kind of file on a node with a singleton; writes must resume within 5 s",
+                    Stall.CYCLE,
+                    Ability.DISK_DELAYS,
+                    SMALL_VALUES,
+                    bed -> DiskStallRound.start(bed, false)),
+            new Soak(
+                    "disk-stalls-tls",
+                    "like disk-stalls, but with TLS and logging to standard error; requires Docker",
+                    Stall.CYCLE,
+                    Ability.DISK_DELAYS,
+                    SMALL_VALUES,
+                    bed -> DiskStallRound.start(bed, true)),
+            new Soak(
+                    "slow-disks",
+                    "adds 300 ms to all fsyncs of all nodes; no leader may change, and no singleton may move",
+                    10,
+                    Ability.DISK_DELAYS,
+                    SMALL_VALUES,
+                    SlowDisksRound::start));
 
     private Soaks() {}
 
