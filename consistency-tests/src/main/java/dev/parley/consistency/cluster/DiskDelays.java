@@ -79,16 +79,16 @@ public final class DiskDelays {
     }
 
     /** Blocks these calls until {@link #heal} is called. This replaces any earlier delay. */
-    public void stall(FileKind files, Calls calls) {
+    public void stall(NodeFiles files, Calls calls) {
         apply(UNTIL_HEALED, files, calls);
     }
 
     /** Makes each fsync take longer until {@link #heal} is called. This replaces any earlier delay. */
     public void slowFsyncs(Duration delay) {
-        apply(delay.toMillis(), FileKind.ALL, Calls.FSYNCS);
+        apply(delay.toMillis(), NodeFiles.ALL, Calls.FSYNCS);
     }
 
-    private void apply(long millis, FileKind files, Calls calls) {
+    private void apply(long millis, NodeFiles files, Calls calls) {
         String rule = millis
                 + (calls == Calls.WRITES_AND_FSYNCS ? " 1" : " 0")
                 + (files.includesStandardError() ? " 1 " : " 0 ")

@@ -4,8 +4,8 @@ import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.DiskDelays;
 import dev.parley.consistency.cluster.DiskDelays.Calls;
-import dev.parley.consistency.cluster.FileKind;
 import dev.parley.consistency.cluster.Machine;
+import dev.parley.consistency.cluster.NodeFiles;
 import dev.parley.consistency.cluster.Polling;
 import java.time.Duration;
 import java.util.List;
@@ -19,14 +19,14 @@ final class DiskStall implements Fault {
     private static final Duration BLOCKED_WITHIN = Duration.ofSeconds(10);
 
     /** A node may never fsync its other files during a fault, so blocking only their fsyncs would show nothing. */
-    private static final Set<FileKind> SYNCED_REGULARLY = Set.of(FileKind.ALL, FileKind.ZOOKEEPER, FileKind.TABLES);
+    private static final Set<NodeFiles> SYNCED_REGULARLY = Set.of(NodeFiles.ALL, NodeFiles.ZOOKEEPER, NodeFiles.TABLES);
 
-    private final FileKind files;
+    private final NodeFiles files;
     private final List<ZooKeeperRole> roles;
     private Optional<Machine> victim = Optional.empty();
 
     /** @param roles one of them is chosen each time */
-    DiskStall(FileKind files, ZooKeeperRole... roles) {
+    DiskStall(NodeFiles files, ZooKeeperRole... roles) {
         this.files = files;
         this.roles = List.of(roles);
     }

@@ -1,7 +1,7 @@
 package dev.parley.consistency.fault;
 
 import dev.parley.consistency.cluster.Ability;
-import dev.parley.consistency.cluster.FileKind;
+import dev.parley.consistency.cluster.NodeFiles;
 import dev.parley.consistency.fault.DiskDamage.Damage;
 import dev.parley.consistency.fault.LeaderFault.Leader;
 import dev.parley.consistency.fault.Partition.Shape;
@@ -99,16 +99,16 @@ public final class Faults {
         add(
                 "stall-leader-disk",
                 "blocks the writes or fsyncs to the whole disk of the ZooKeeper leader",
-                () -> new DiskStall(FileKind.ALL, ZooKeeperRole.LEADER));
+                () -> new DiskStall(NodeFiles.ALL, ZooKeeperRole.LEADER));
         add(
                 "stall-follower-disk",
                 "blocks the writes or fsyncs to the whole disk of a ZooKeeper follower",
-                () -> new DiskStall(FileKind.ALL, ZooKeeperRole.FOLLOWER));
-        stall("stall-zookeeper-files", FileKind.ZOOKEEPER, Map.of());
-        stall("stall-tables", FileKind.TABLES, Map.of());
-        stall("stall-identity", FileKind.IDENTITY, Map.of());
-        stall("stall-audit", FileKind.AUDIT, Map.of("PARLEY_AUDIT_LEVEL", "writes"));
-        stall("stall-chat", FileKind.CHAT, Map.of());
+                () -> new DiskStall(NodeFiles.ALL, ZooKeeperRole.FOLLOWER));
+        stall("stall-zookeeper-files", NodeFiles.ZOOKEEPER, Map.of());
+        stall("stall-tables", NodeFiles.TABLES, Map.of());
+        stall("stall-identity", NodeFiles.IDENTITY, Map.of());
+        stall("stall-audit", NodeFiles.AUDIT, Map.of("PARLEY_AUDIT_LEVEL", "writes"));
+        stall("stall-chat", NodeFiles.CHAT, Map.of());
         add(
                 "stall-log",
                 "blocks the log of a ZooKeeper follower, and pauses the leader to force an election",
@@ -141,7 +141,7 @@ public final class Faults {
         ENTRIES.put(name, new Entry(summary, make, settings));
     }
 
-    private static void stall(String name, FileKind files, Map<String, String> settings) {
+    private static void stall(String name, NodeFiles files, Map<String, String> settings) {
         add(
                 name,
                 "stalls the " + files.description() + " of the ZooKeeper leader or a follower",

@@ -2,8 +2,8 @@ package dev.parley.consistency.fault;
 
 import dev.parley.consistency.cluster.Ability;
 import dev.parley.consistency.cluster.Cluster;
-import dev.parley.consistency.cluster.FileKind;
 import dev.parley.consistency.cluster.Machine;
+import dev.parley.consistency.cluster.NodeFiles;
 import java.util.List;
 import java.util.Random;
 
@@ -12,7 +12,7 @@ import java.util.Random;
  * show nothing. The election makes the follower log from the threads that the remaining majority depends on.
  */
 final class LogStall implements Fault {
-    private final Fault stall = new DiskStall(FileKind.LOG, ZooKeeperRole.FOLLOWER);
+    private final Fault stall = new DiskStall(NodeFiles.LOG, ZooKeeperRole.FOLLOWER);
     private final Fault pause = new LeaderFault(LeaderFault.Leader.OF_ZOOKEEPER, Signal.STOP);
     private final Fault both = new Both(stall, pause);
 

@@ -52,7 +52,7 @@ public record Runner(Path directory, String command) {
         try (TestContext context = new TestContext(cluster, plan, workload)) {
             steps.perform(context);
             History history = context.history();
-            Verdict verdict = context.judge(history).and(DigestMismatches.check(cluster.machines(), plan.faults()));
+            Verdict verdict = context.judge(history).and(DigestMismatchCheck.check(cluster.machines(), plan.faults()));
             return new RunOutcome(
                     plan, cluster.describe(), history, verdict, Duration.ofNanos(System.nanoTime() - begun));
         }

@@ -6,8 +6,8 @@ import dev.parley.consistency.checker.StallChecker.Observation;
 import dev.parley.consistency.client.NodeClient;
 import dev.parley.consistency.cluster.Cluster;
 import dev.parley.consistency.cluster.ClusterException;
-import dev.parley.consistency.cluster.FileKind;
 import dev.parley.consistency.cluster.Machine;
+import dev.parley.consistency.cluster.NodeFiles;
 import dev.parley.consistency.cluster.Polling;
 import dev.parley.consistency.json.Json;
 import dev.parley.consistency.run.TestBed;
@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Stalls one kind of file on a node that runs a singleton. If the files are {@linkplain FileKind#isEssential essential}, the node must step
+ * Stalls one kind of file on a node that runs a singleton. If the files are {@linkplain NodeFiles#isEssential essential}, the node must step
  * aside, and return by itself afterwards. Otherwise it must keep working. In both cases, writes through the other nodes must resume within five
  * seconds, and the singleton must never run twice.
  *
@@ -154,10 +154,10 @@ final class DiskStallRound implements Round {
         /** Returns the file of the first call that was blocked. */
         private String awaitBlockedCall() {
             NodeClient other = context.survivorOf(victim);
-            if (stall.files() == FileKind.LOG) {
+            if (stall.files() == NodeFiles.LOG) {
                 // A healthy node logs little, but every node logs a change of Parley's leader.
                 other.send("POST", "/v1/leader:resign");
-            } else if (stall.files() == FileKind.CHAT) {
+            } else if (stall.files() == NodeFiles.CHAT) {
                 other.send(
                         "POST",
                         "/v1/chat/rooms/stalls/messages",

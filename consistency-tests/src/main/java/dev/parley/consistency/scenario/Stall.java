@@ -1,7 +1,7 @@
 package dev.parley.consistency.scenario;
 
 import dev.parley.consistency.cluster.DiskDelays.Calls;
-import dev.parley.consistency.cluster.FileKind;
+import dev.parley.consistency.cluster.NodeFiles;
 import dev.parley.consistency.fault.ZooKeeperRole;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,17 +10,17 @@ import java.util.Locale;
 import java.util.Random;
 
 /** What one round of a soak stalls. */
-record Stall(ZooKeeperRole role, FileKind files, Calls calls) {
+record Stall(ZooKeeperRole role, NodeFiles files, Calls calls) {
     /** The number of rounds in which every combination occurs. */
     static final int CYCLE = 30;
 
-    private static final Stall LEADERS_DISK = new Stall(ZooKeeperRole.LEADER, FileKind.ALL, Calls.WRITES_AND_FSYNCS);
+    private static final Stall LEADERS_DISK = new Stall(ZooKeeperRole.LEADER, NodeFiles.ALL, Calls.WRITES_AND_FSYNCS);
 
     /** These stalls come first, so that even a soak of three rounds includes them. */
     private static final List<Stall> FIRST = List.of(
             LEADERS_DISK,
-            new Stall(ZooKeeperRole.FOLLOWER, FileKind.ALL, Calls.WRITES_AND_FSYNCS),
-            new Stall(ZooKeeperRole.LEADER, FileKind.LOG, Calls.WRITES_AND_FSYNCS));
+            new Stall(ZooKeeperRole.FOLLOWER, NodeFiles.ALL, Calls.WRITES_AND_FSYNCS),
+            new Stall(ZooKeeperRole.LEADER, NodeFiles.LOG, Calls.WRITES_AND_FSYNCS));
 
     /**
      * Returns the stalls of {@value #CYCLE} rounds. The rounds that the combinations leave over stall the leader's whole disk, because the
@@ -29,12 +29,12 @@ record Stall(ZooKeeperRole role, FileKind files, Calls calls) {
     static List<Stall> cycle(Random random) {
         List<Stall> later = new ArrayList<>();
         for (ZooKeeperRole role : ZooKeeperRole.values()) {
-            for (FileKind files : FileKind.values()) {
+            for (NodeFiles files : NodeFiles.values()) {
                 later.add(new Stall(role, files, Calls.WRITES_AND_FSYNCS));
             }
-            later.add(new Stall(role, FileKind.ALL, Calls.FSYNCS));
-            later.add(new Stall(role, FileKind.ZOOKEEPER, Calls.FSYNCS));
-            later.add(new Stall(role, FileKind.TABLES, Calls.FSYNCS));
+            later.add(new Stall(role, NodeFiles.ALL, Calls.FSYNCS));
+            later.add(new Stall(role, NodeFiles.ZOOKEEPER, Calls.FSYNCS));
+            later.add(new Stall(role, NodeFiles.TABLES, Calls.FSYNCS));
         }
         later.removeAll(FIRST);
         later.addAll(Collections.nCopies(CYCLE - FIRST.size() - later.size(), LEADERS_DISK));

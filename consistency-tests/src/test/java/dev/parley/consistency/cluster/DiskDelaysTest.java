@@ -99,7 +99,7 @@ class DiskDelaysTest {
 
     @Test
     void aStallBlocksOnlyItsKindOfFileAndLosesNothing() throws IOException {
-        delays.stall(FileKind.TABLES, Calls.WRITES_AND_FSYNCS);
+        delays.stall(NodeFiles.TABLES, Calls.WRITES_AND_FSYNCS);
         completes("write parley.log");
         completes("write stderr");
         blocksUntilHealed("write tables/1", "tables/1");
@@ -108,7 +108,7 @@ class DiskDelaysTest {
 
     @Test
     void aStallOfFsyncsLetsWritesPass() throws IOException {
-        delays.stall(FileKind.ALL, Calls.FSYNCS);
+        delays.stall(NodeFiles.ALL, Calls.FSYNCS);
         completes("write tables/1");
         completes("sync ../outside");
         blocksUntilHealed("sync tables/1", "tables/1");
@@ -116,7 +116,7 @@ class DiskDelaysTest {
 
     @Test
     void theLogIncludesStandardError() throws IOException {
-        delays.stall(FileKind.LOG, Calls.WRITES_AND_FSYNCS);
+        delays.stall(NodeFiles.LOG, Calls.WRITES_AND_FSYNCS);
         completes("write tables/1");
         blocksUntilHealed("write stderr", "stderr");
     }

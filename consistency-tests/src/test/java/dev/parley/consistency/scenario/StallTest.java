@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.consistency.cluster.DiskDelays.Calls;
-import dev.parley.consistency.cluster.FileKind;
+import dev.parley.consistency.cluster.NodeFiles;
 import dev.parley.consistency.fault.ZooKeeperRole;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +19,7 @@ class StallTest {
     void aCycleStallsEveryKindOfFileInBothRoles() {
         assertEquals(Stall.CYCLE, cycle.size());
         for (ZooKeeperRole role : ZooKeeperRole.values()) {
-            for (FileKind files : FileKind.values()) {
+            for (NodeFiles files : NodeFiles.values()) {
                 assertTrue(cycle.contains(new Stall(role, files, Calls.WRITES_AND_FSYNCS)), role + " " + files);
             }
         }
@@ -27,7 +27,7 @@ class StallTest {
 
     @Test
     void theLeadersWholeDiskComesFirstAndMostOften() {
-        assertEquals(new Stall(ZooKeeperRole.LEADER, FileKind.ALL, Calls.WRITES_AND_FSYNCS), cycle.getFirst());
+        assertEquals(new Stall(ZooKeeperRole.LEADER, NodeFiles.ALL, Calls.WRITES_AND_FSYNCS), cycle.getFirst());
         assertEquals(9, Collections.frequency(cycle, cycle.getFirst()));
     }
 

@@ -1,7 +1,7 @@
 package dev.parley.consistency.cluster;
 
 /** The files of a node that a fault can delay. */
-public enum FileKind {
+public enum NodeFiles {
     /** Every file in the data directory, and standard error. */
     ALL("", "whole disk"),
     ZOOKEEPER("zookeeper/", "ZooKeeper files"),
@@ -16,7 +16,7 @@ public enum FileKind {
     private final String prefix;
     private final String description;
 
-    FileKind(String prefix, String description) {
+    NodeFiles(String prefix, String description) {
         this.prefix = prefix;
         this.description = description;
     }
