@@ -3,6 +3,8 @@ package dev.parley.store.chat;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.disk.DiskCalls;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.FullDiskWait;
 import java.io.IOException;
@@ -52,6 +54,7 @@ public final class ChatJournal implements AutoCloseable {
 
     private final Path directory;
     private final FullDiskWait fullDisk;
+    private final DiskCalls calls;
     private final NavigableMap<Long, Path> files;
     private final int damages;
     private FileChannel channel;
@@ -60,6 +63,7 @@ public final class ChatJournal implements AutoCloseable {
     private ChatJournal(Path directory, NavigableMap<Long, Path> files, int damages, long next) throws IOException {
         this.directory = directory;
         this.fullDisk = new FullDiskWait(directory);
+        this.calls = DiskMonitor.callsAt(directory);
         this.files = files;
         this.damages = damages;
         this.next = next;
@@ -121,7 +125,7 @@ public final class ChatJournal implements AutoCloseable {
         Path file = directory.resolve(PREFIX + next);
         FileChannel fresh = fullDisk.repeat(() -> FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
-        fresh.force(true);
+        calls.sync(() -> fresh.force(true));
         DurableDirectories.force(directory);
         files.put(next, file);
         return fresh;
@@ -145,7 +149,7 @@ public final class ChatJournal implements AutoCloseable {
                 channel = begin();
             }
             write(group);
-            channel.force(false);
+            calls.sync(() -> channel.force(false));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -158,7 +162,7 @@ public final class ChatJournal implements AutoCloseable {
         frames.forEach(all::put);
         all.flip();
         while (all.hasRemaining()) {
-            fullDisk.repeat(() -> channel.write(all));
+            fullDisk.repeat(() -> calls.call(() -> channel.write(all)));
         }
     }
 

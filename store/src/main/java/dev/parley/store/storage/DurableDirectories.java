@@ -1,5 +1,6 @@
 package dev.parley.store.storage;
 
+import dev.parley.store.disk.DiskMonitor;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -37,8 +38,10 @@ public final class DurableDirectories {
 
     /** Returns when the names in the directory, as they are now, would survive a loss of power. */
     public static void force(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DiskMonitor.callsAt(directory).sync(() -> {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        });
     }
 }

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -29,16 +31,19 @@ final class Catalog {
 
     private final Disk disk;
     private final PinnedFiles pinned;
-    private Manifest manifest;
-    private long lastNumber;
+    private final AtomicLong lastNumber;
+
+    /** A commit holds this object's lock while it waits for the disk, so the owner thread reads the manifest without the lock. */
+    private volatile Manifest manifest;
+
     private boolean closed;
 
     private Catalog(Disk disk, Manifest manifest) {
         this.disk = disk;
         this.pinned = new PinnedFiles(disk);
         this.manifest = manifest;
-        this.lastNumber =
-                manifest.tables().stream().mapToLong(TableInfo::number).max().orElse(0);
+        this.lastNumber = new AtomicLong(
+                manifest.tables().stream().mapToLong(TableInfo::number).max().orElse(0));
     }
 
     /**
@@ -115,7 +120,7 @@ final class Catalog {
         }
     }
 
-    synchronized Manifest manifest() {
+    Manifest manifest() {
         return manifest;
     }
 
@@ -130,9 +135,19 @@ final class Catalog {
         pinned.discard(table);
     }
 
+    /** From now on, files are deleted on this executor. Any thread can be the last reader of a table, and must not wait for the disk. */
+    void deleteOn(Executor background) {
+        pinned.deleteOn(background);
+    }
+
+    /** Deletes the files that are still waiting for the executor. */
+    void finishDeleting() {
+        pinned.deleteDue();
+    }
+
     /** Names the files of a table that is to be written. */
-    synchronized long nextNumber() {
-        return ++lastNumber;
+    long nextNumber() {
+        return lastNumber.incrementAndGet();
     }
 
     /**

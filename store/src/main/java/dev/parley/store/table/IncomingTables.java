@@ -1,5 +1,6 @@
 package dev.parley.store.table;
 
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.proof.HistoryChain;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateStore.Position;
@@ -98,7 +99,7 @@ public final class IncomingTables {
     public void append(File file, ByteBuffer content) {
         try (FileChannel out = FileChannel.open(part(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (content.hasRemaining()) {
-                out.write(content);
+                DiskMonitor.callsAt(directory).write(() -> out.write(content));
             }
         } catch (IOException e) {
             throw new StoreFailure("cannot write " + part(file), e);
@@ -122,7 +123,7 @@ public final class IncomingTables {
                 return false;
             }
             try (FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                out.force(true);
+                DiskMonitor.callsAt(directory).sync(() -> out.force(true));
             }
             Files.move(part, whole(file), StandardCopyOption.ATOMIC_MOVE);
             return true;

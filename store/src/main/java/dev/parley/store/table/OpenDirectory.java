@@ -34,6 +34,7 @@ final class OpenDirectory {
         this.disk = disk;
         this.catalog = catalog;
         this.state = state;
+        catalog.deleteOn(background);
         this.flushes = new FlushScheduler(disk, catalog, config, background, state, this::replaceLayers);
         this.merges = new MergeScheduler(
                 disk, catalog, tables, config, background, maintenanceLock, state, this::replaceLayers);
@@ -94,6 +95,7 @@ final class OpenDirectory {
         catalog.close();
         flushes.close();
         merges.close();
+        catalog.finishDeleting();
         disk.close();
     }
 }

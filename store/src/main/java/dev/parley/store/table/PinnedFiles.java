@@ -7,13 +7,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /** Keeps the files of tables that a checkpoint names after a merge has replaced them. Any thread. */
 final class PinnedFiles {
     private final Disk disk;
     private final Map<TableInfo, Integer> holders = new HashMap<>();
     private final Set<TableInfo> unwanted = new HashSet<>();
+    private final Queue<TableInfo> due = new ConcurrentLinkedQueue<>();
+    private volatile Executor deleter = Runnable::run;
 
     PinnedFiles(Disk disk) {
         this.disk = disk;
@@ -41,7 +47,26 @@ final class PinnedFiles {
         }
     }
 
+    void deleteOn(Executor executor) {
+        deleter = executor;
+    }
+
     private void delete(TableInfo table) {
+        due.add(table);
+        try {
+            deleter.execute(this::deleteDue);
+        } catch (RejectedExecutionException stopped) {
+            // A reader has outlived the store. The next open deletes the files.
+        }
+    }
+
+    void deleteDue() {
+        for (TableInfo table = due.poll(); table != null; table = due.poll()) {
+            deleteFiles(table);
+        }
+    }
+
+    private void deleteFiles(TableInfo table) {
         try {
             disk.delete(table.file());
             if (table.hasValues()) {

@@ -1,5 +1,7 @@
 package dev.parley.store.table.file;
 
+import dev.parley.store.disk.DiskCalls;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.FullDiskWait;
 import dev.parley.store.storage.StoreFailure;
@@ -22,7 +24,14 @@ public final class FileDisk implements Disk {
     /** Locked, never read. Not listed. */
     static final String LOCK = "LOCK";
 
+    /**
+     * A large file is synced after this many bytes. One fsync of a whole table can take many seconds on a healthy disk, and would hold up
+     * the fsyncs of ZooKeeper's log for as long.
+     */
+    private static final long UNSYNCED_BYTES_MAX = 16 << 20;
+
     private final Path directory;
+    private final DiskCalls calls;
     private final FileChannel lockFile;
 
     /** Found once: to look for it is to read what is mounted on this machine. */
@@ -34,6 +43,7 @@ public final class FileDisk implements Disk {
 
     private FileDisk(Path directory, FileChannel lockFile, FileStore room) {
         this.directory = directory;
+        this.calls = DiskMonitor.callsAt(directory);
         this.lockFile = lockFile;
         this.room = room;
         this.fullDisk = new FullDiskWait(directory);
@@ -76,11 +86,11 @@ public final class FileDisk implements Disk {
         try {
             return new FileOutput(
                     file,
-                    fullDisk.repeat(() -> FileChannel.open(
+                    fullDisk.repeat(() -> calls.call(() -> FileChannel.open(
                             directory.resolve(file),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.WRITE)));
+                            StandardOpenOption.WRITE))));
         } catch (IOException e) {
             throw failure("create", file, e);
         }
@@ -98,11 +108,11 @@ public final class FileDisk implements Disk {
     @Override
     public void rename(String from, String to) {
         try {
-            Files.move(
+            calls.write(() -> Files.move(
                     directory.resolve(from),
                     directory.resolve(to),
                     StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+                    StandardCopyOption.REPLACE_EXISTING));
         } catch (IOException e) {
             throw failure("rename", from, e);
         }
@@ -208,6 +218,7 @@ public final class FileDisk implements Disk {
     private final class FileOutput implements Output {
         private final String file;
         private final FileChannel channel;
+        private long unsyncedBytes;
 
         FileOutput(String file, FileChannel channel) {
             this.file = file;
@@ -219,17 +230,22 @@ public final class FileDisk implements Disk {
             try {
                 int begin = content.position();
                 while (content.hasRemaining()) {
-                    fullDisk.repeat(() -> channel.write(content, offset + content.position() - begin));
+                    unsyncedBytes += fullDisk.repeat(
+                            () -> calls.call(() -> channel.write(content, offset + content.position() - begin)));
                 }
             } catch (IOException e) {
                 throw failure("write", file, e);
+            }
+            if (unsyncedBytes >= UNSYNCED_BYTES_MAX) {
+                sync();
             }
         }
 
         @Override
         public void sync() {
             try {
-                channel.force(true);
+                calls.sync(() -> channel.force(true));
+                unsyncedBytes = 0;
             } catch (IOException e) {
                 throw failure("sync", file, e);
             }

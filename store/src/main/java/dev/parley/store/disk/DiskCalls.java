@@ -1,0 +1,112 @@
+package dev.parley.store.disk;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Runs and times the calls that write one kind of file. Thread-safe.
+ *
+ * <p>A call that takes too long counts as a stall, so a single call must move a bounded amount of data and must wait for nothing but the
+ * disk.
+ *
+ * <p>A virtual thread keeps its carrier while it is blocked in a file call, and there are only as many carriers as processors. A few such
+ * calls would stop every virtual thread of the node, including those that answer probes and stop processes. A virtual thread therefore hands
+ * its call to a platform thread and waits for the result.
+ */
+public final class DiskCalls {
+    /** For files whose stall means nothing to a node, such as temporary files and the files of the offline tools. */
+    public static final DiskCalls UNMONITORED = new DiskCalls(() -> 0);
+
+    private static final Executor PLATFORM_THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("disk-call-", 0).factory());
+
+    @FunctionalInterface
+    public interface Call<T> {
+        T run() throws IOException;
+    }
+
+    @FunctionalInterface
+    public interface Action {
+        void run() throws IOException;
+    }
+
+    private final LongSupplier nanos;
+    private final Map<Object, Long> startNanosOfUnfinished = new ConcurrentHashMap<>();
+    private final List<LongConsumer> syncListeners = new CopyOnWriteArrayList<>();
+
+    DiskCalls(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    public <T> T call(Call<T> call) throws IOException {
+        Object key = new Object();
+        startNanosOfUnfinished.put(key, nanos.getAsLong());
+        try {
+            return Thread.currentThread().isVirtual() ? onPlatformThread(call) : call.run();
+        } finally {
+            startNanosOfUnfinished.remove(key);
+        }
+    }
+
+    public void write(Action write) throws IOException {
+        call(() -> {
+            write.run();
+            return true;
+        });
+    }
+
+    /** Runs an fsync, and reports its duration to the listeners. */
+    public void sync(Action fsync) throws IOException {
+        long start = nanos.getAsLong();
+        write(fsync);
+        long duration = nanos.getAsLong() - start;
+        syncListeners.forEach(listener -> listener.accept(duration));
+    }
+
+    /** The wait ignores interrupts, because the caller must not reuse a buffer or a file that the call is still using. */
+    private static <T> T onPlatformThread(Call<T> call) throws IOException {
+        var result = new CompletableFuture<T>();
+        PLATFORM_THREADS.execute(() -> {
+            try {
+                result.complete(call.run());
+            } catch (IOException | RuntimeException | Error failure) {
+                result.completeExceptionally(failure);
+            }
+        });
+        try {
+            return result.join();
+        } catch (CompletionException wrapped) {
+            switch (wrapped.getCause()) {
+                case IOException failure -> throw failure;
+                case RuntimeException failure -> throw failure;
+                case Error failure -> throw failure;
+                case null, default -> throw wrapped;
+            }
+        }
+    }
+
+    /** The age of the oldest unfinished call, or zero if there is none. */
+    public Duration oldestUnfinished() {
+        long now = nanos.getAsLong();
+        long oldest = 0;
+        for (long start : startNanosOfUnfinished.values()) {
+            oldest = Math.max(oldest, now - start);
+        }
+        return Duration.ofNanos(oldest);
+    }
+
+    /** @param listener receives the duration of each fsync in nanoseconds, and must not block */
+    public void onSync(LongConsumer listener) {
+        syncListeners.add(listener);
+    }
+}
