@@ -17,6 +17,16 @@ spec:
           expr: parley_ready == 0
           for: 5m
           annotations: {summary: "{{ $labels.pod }} is not ready to serve requests. Run parley doctor."}
+        - alert: ParleyDiskStalled
+          expr: parley_disk_stalled == 1
+          annotations: {summary: "The disk of {{ $labels.pod }} has stalled. Check its volume."}
+        - alert: ParleyDiskSlow
+          expr: histogram_quantile(0.99, rate(parley_disk_fsync_seconds_bucket{files="zookeeper"}[5m])) > 0.5
+          for: 10m
+          annotations: {summary: "Fsyncs on {{ $labels.pod }} take longer than half a second."}
+        - alert: ParleyFilesBlocked
+          expr: parley_disk_oldest_call_seconds > 30
+          annotations: {summary: "{{ $labels.pod }} cannot write these files: {{ $labels.files }}."}
         - alert: ParleyVoterDown
           expr: parley_voters_live < parley_voters
           for: 15m

@@ -658,6 +658,7 @@ schemas:
   ZooKeeper:
     state: connected, suspended or lost
     mode: embedded or external
+    leader: The node whose embedded ZooKeeper server leads, if this node knows it
     entry_bytes_max: The size limit of one log entry, in bytes
   Status:
     node: The name of this node
@@ -677,6 +678,7 @@ schemas:
     rebuild: The progress of copying tables from another node
     history_conflicts: The nodes that hold a different history than this node
     set_aside: Data that the node has set aside and no longer uses
+    disk_io: How fast the node's disk responds
     waiting_for: What the node is waiting for before it can become ready
     problem: The internal inconsistency that this node has detected
   HistoryConflict:
@@ -689,6 +691,12 @@ schemas:
     directory: The node's data directory
     revision: The newest revision on the node
     active: False if the node has stopped serving or has not joined a log yet
+  DiskIo:
+    state: working, slow, stalled if the node keeps trying, or stepped_aside
+    stalled_files: "The kinds of files that make no progress: zookeeper, tables, identity, chat, audit, process_output or log"
+    oldest_call_micros: The age of the oldest unfinished write or fsync of the first three kinds, in microseconds
+    fsync_mean_micros: The mean time of their fsyncs in the last 30 to 60 seconds, in microseconds
+    fsync_max_micros: The longest of these fsyncs, in microseconds
   DiskShortage:
     directory: The directory whose disk is nearly full
     free_bytes: The free space, in bytes
@@ -698,7 +706,7 @@ schemas:
     incarnation: Identifies one run of the node's process
     url: The address of the node's API
     version: The version of Parley that the node runs
-    state: joining, ready, suspected, leaving or away
+    state: joining, ready, suspected, stalled, leaving or away
     voter: True if the node votes in the embedded ZooKeeper ensemble
     applied_revision: The newest revision that the node is known to have applied
     labels: The node's labels, by name
@@ -706,6 +714,7 @@ schemas:
     store: The id of the node's copy of the data
     format_level: The newest format level that the node can read
     durable_index: The log index up to which the node has reported its tables to be on disk
+    disk_io: How fast the node's disk responds, if the node has reported that within five seconds
   DiskSpace:
     free_bytes: The free space, in bytes
     total_bytes: The size of the disk, in bytes
@@ -770,7 +779,7 @@ schemas:
     failed: The components that have failed
   MemberHealth:
     id: The name of the node
-    state: joining, ready, suspected, leaving or away
+    state: joining, ready, suspected, stalled, leaving or away
   VoterCount:
     total: The number of voters
     live: The number of voters that are up

@@ -279,12 +279,13 @@ schemas:
   ChatUser: {user: text, node: text, since: time}
   ChatPresence: {room: text, users: [ChatUser]}
 
-  ZooKeeper: {state: text, mode: text, (entry_bytes_max): integer}
-  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, (log_full): boolean, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (history_conflicts): [HistoryConflict], (set_aside): [text], (disk): DiskShortage, (waiting_for): text, (problem): text}
+  ZooKeeper: {state: text, mode: text, (leader): text, (entry_bytes_max): integer}
+  Status: {node: text, cluster: text, version: text, role: text, ready: boolean, applied_index: integer, revision: integer, log_bytes: integer, (log_full): boolean, zookeeper: ZooKeeper, (voters): VoterCount, (peers_overridden): boolean, uptime_seconds: integer, trim_held_by: [text], (rebuild): json, (history_conflicts): [HistoryConflict], (set_aside): [text], (disk): DiskShortage, (disk_io): DiskIo, (waiting_for): text, (problem): text}
   HistoryConflict: {common_revision: integer, local: HistorySide, remote: HistorySide}
   HistorySide: {node: text, url: text, directory: text, revision: integer, active: boolean}
+  DiskIo: {state: text, stalled_files: [text], oldest_call_micros: integer, fsync_mean_micros: integer, fsync_max_micros: integer}
   DiskShortage: {directory: text, free_bytes: integer, reserve_bytes: integer}
-  Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer}
+  Member: {id: text, (incarnation): text, url: text, (version): text, state: text, (voter): boolean, (applied_revision): integer, labels: {"*": text}, (since): time, store: text, format_level: integer, durable_index: integer, (disk_io): DiskIo}
   DiskSpace: {free_bytes: integer, total_bytes: integer}
   Load: {node: text, table_bytes: integer, (disk): DiskSpace, until: time, interval_seconds: integer, requests: [integer], latency_micros: [integer], revisions: [integer], log_bytes: [integer], heap_bytes: [integer]}
   Event: {id: text, scope: text, category: text, name: text, node: text, at: time, stamp: integer, (revision): integer, correlation_id: text, data: json, text: text}

@@ -85,6 +85,11 @@ public final class ProcessAgent implements AutoCloseable, ProcessHost.Listener {
         watch.start();
     }
 
+    /** How long this node's programs may keep running if the cluster does not answer again. */
+    public Duration untilDeadline() {
+        return Duration.ofNanos(lifeline.untilDeadlineNanos(nanos.getAsLong()));
+    }
+
     @Override
     public void changed(String name, long token, Change change) {
         Held instance = new Held(name, token);

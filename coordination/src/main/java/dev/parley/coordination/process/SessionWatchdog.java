@@ -40,8 +40,13 @@ final class SessionWatchdog {
      */
     synchronized long leftNanos(long nowNanos) {
         long session = sessionNanos.getAsLong();
-        long left = session / 8 * 7 - (nowNanos - sentNanos);
+        long left = untilDeadlineNanos(nowNanos);
         return left < session / 8 ? LATE.toNanos() : left;
+    }
+
+    /** The time until every program must have ended, shortly before another node may start it. It is negative after that moment. */
+    synchronized long untilDeadlineNanos(long nowNanos) {
+        return sessionNanos.getAsLong() / 8 * 7 - (nowNanos - sentNanos);
     }
 
     /** Everything was stopped: nothing starts until the cluster had time to say what it thinks of this node. */

@@ -49,7 +49,7 @@ final class ListenersTest {
     @Test
     void aListenerIsToldOfTheClusterFromWhenTheNodeJoined() {
         List<String> nodes = new CopyOnWriteArrayList<>();
-        var board = new StatusBoard(events, new NodeReports(), Subsystems.starting(List.of()));
+        var board = new StatusBoard(events, new NodeReports(System::nanoTime), Subsystems.starting(List.of()));
         try (SingleNode cluster = SingleNode.start();
                 Listeners listeners = Listeners.start(events, List.of(event -> nodes.add(event.node())))) {
             join(cluster, "n2", new UUID(2, 2), board);

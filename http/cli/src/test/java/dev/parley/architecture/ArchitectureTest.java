@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.parley.http.cli.Main;
 import dev.parley.http.message.Request;
@@ -50,9 +50,13 @@ class ArchitectureTest {
     @BeforeAll
     static void importProductionCode() {
         production = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption(location -> !location.contains("-tests.jar"))
+                .withImportOption(ArchitectureTest::isProduction)
                 .importPackages("dev.parley");
+    }
+
+    /** ArchUnit's own option does not recognize the tests below {@code target/quick}. */
+    static boolean isProduction(Location location) {
+        return !location.contains("/test-classes/") && !location.contains("-tests.jar");
     }
 
     @Test

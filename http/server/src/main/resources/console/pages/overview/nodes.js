@@ -6,7 +6,7 @@ import { badge, confirm, loading, menu, meter, panel, tell, toast } from '../../
 import { mayAll } from '../../lib/permissions.js';
 import { demote, promote, replace } from './voters.js';
 
-const STATES = { ready: 'good', suspected: 'bad', away: 'bad', leaving: 'warn' };
+const STATES = { ready: 'good', suspected: 'bad', stalled: 'bad', away: 'bad', leaving: 'warn' };
 const COLUMNS = [['Node'], ['State'], ['Version'], ['Revision', 'number'], ['Lag', 'number'], ['Data', 'number'], ['Disk'], ['Joined'], ['']];
 
 /** @param changed runs after something was done with a node. @returns { node, show(members, revision, leader), showLoad(id, load) } */

@@ -259,6 +259,11 @@ public final class LocalReplica implements Replica, AutoCloseable {
         return owner.status().status();
     }
 
+    /** How long the thread that owns the state has made no progress. Any thread. */
+    public Duration silence() {
+        return owner.silence();
+    }
+
     /** Whether this node may lead the cluster; while false, it should not be asked to. Any thread. */
     public boolean isFitToLead() {
         return owner.status().fitToLead();

@@ -120,6 +120,11 @@ final class ReplicaThread implements AutoCloseable {
         return now() - publishedNanos <= silentNanosMax ? newest : newest.outdated();
     }
 
+    /** How long ago this thread last completed a round. An idle thread completes five rounds a second. */
+    Duration silence() {
+        return Duration.ofNanos(now() - publishedNanos);
+    }
+
     void seekLeadership(boolean wanted) {
         leadershipWanted = wanted;
         LockSupport.unpark(thread);

@@ -2,6 +2,7 @@ package dev.parley.coordination.process.command;
 
 import dev.parley.coordination.process.Assignment;
 import dev.parley.coordination.process.guard.OtherUser;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,8 @@ public final class ProgramAccess {
 
     /** Writes a header that {@code curl -H @file} takes as it is. @param run names it */
     Path write(Assignment assignment, String run) throws IOException {
-        return write(run, "Authorization: Bearer " + token.apply(assignment) + "\n");
+        String header = "Authorization: Bearer " + token.apply(assignment) + "\n";
+        return DiskMonitor.callsAt(directory).call(() -> write(run, header));
     }
 
     Path write(String name, String content) throws IOException {

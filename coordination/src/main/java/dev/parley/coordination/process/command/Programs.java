@@ -6,6 +6,7 @@ import dev.parley.coordination.process.Kind.StartFault;
 import dev.parley.coordination.process.RunningProcess;
 import dev.parley.coordination.process.guard.Guard;
 import dev.parley.coordination.process.guard.ProcessGroup;
+import dev.parley.store.disk.DiskMonitor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,7 @@ public final class Programs implements AutoCloseable {
 
     private final Guarding guarding;
     private final Optional<ProgramAccess> access;
+    private final Supplier<Duration> untilDeadline;
 
     /** Of all guards so far: each must hear the heartbeat in time. */
     private final AtomicLong shortestPatienceMillis = new AtomicLong(Long.MAX_VALUE);
@@ -45,13 +48,17 @@ public final class Programs implements AutoCloseable {
             Thread.ofPlatform().daemon().name("process-heart").factory());
 
     public Programs(Guarding guarding) {
-        this(guarding, Optional.empty());
+        this(guarding, Optional.empty(), guarding.patience());
     }
 
-    /** @param access gives each program a token */
-    public Programs(Guarding guarding, Optional<ProgramAccess> access) {
+    /**
+     * @param access gives each program a token
+     * @param untilDeadline how long programs may still run. The guards enforce this deadline even if the node's own threads are blocked.
+     */
+    public Programs(Guarding guarding, Optional<ProgramAccess> access, Supplier<Duration> untilDeadline) {
         this.guarding = guarding;
         this.access = access;
+        this.untilDeadline = untilDeadline;
     }
 
     /** Beats from now on, often enough for a guard of that patience, too. */
@@ -70,7 +77,8 @@ public final class Programs implements AutoCloseable {
     private void beat() {
         Duration patience = guarding.patience().get();
         beatFor(patience);
-        running.forEach(program -> program.beat(patience));
+        Duration timeout = Duration.ofMillis(Math.clamp(untilDeadline.get().toMillis(), 0, patience.toMillis()));
+        running.forEach(program -> program.beat(timeout));
     }
 
     /**
@@ -101,7 +109,8 @@ public final class Programs implements AutoCloseable {
             running.add(program);
             program.exit().whenComplete((exit, failure) -> {
                 running.remove(program);
-                token.ifPresent(Programs::delete);
+                // The supervisor learns of the exit on this thread, which must therefore not wait for the disk.
+                token.ifPresent(file -> Thread.ofVirtual().name("process-token").start(() -> delete(file)));
             });
             program.begin();
             return program;
@@ -124,7 +133,7 @@ public final class Programs implements AutoCloseable {
 
     private static void delete(Path file) {
         try {
-            Files.deleteIfExists(file);
+            DiskMonitor.callsAt(file).write(() -> Files.deleteIfExists(file));
         } catch (IOException failure) {
             LOG.atWarn()
                     .addKeyValue("file", file)

@@ -1,6 +1,7 @@
 package dev.parley.coordination.process.host;
 
 import dev.parley.coordination.process.ProcessHost.LogLine;
+import dev.parley.store.disk.DiskMonitor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -98,35 +99,39 @@ final class OutputFiles {
 
     void append(List<LogLine> lines) {
         try {
-            Files.createDirectories(directory);
-            List<Path> files = files();
-            Optional<Path> current =
-                    files.isEmpty() || isFull(files.getLast()) ? Optional.empty() : Optional.of(files.getLast());
-            Path file = current.orElseGet(() -> fileFrom(lines.getFirst().number()));
-            for (int from = 0; from < lines.size(); ) {
-                var text = new StringBuilder(endOfTornLine(file));
-                long room = config.fileBytes() - sizeOf(file);
-                int to = from;
-                do {
-                    text.append(format(lines.get(to++)));
-                } while (to < lines.size() && text.length() < room);
-                Files.write(
-                        file,
-                        text.toString().getBytes(StandardCharsets.UTF_8),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.APPEND);
-                from = to;
-                if (from < lines.size()) {
-                    file = fileFrom(lines.get(from).number());
-                }
-            }
-            dropOldest();
+            DiskMonitor.callsAt(directory).write(() -> write(lines));
         } catch (IOException failure) {
             LOG.atWarn()
                     .setCause(failure)
                     .addKeyValue("directory", directory)
                     .log("could not write process output; some output is lost");
         }
+    }
+
+    private void write(List<LogLine> lines) throws IOException {
+        Files.createDirectories(directory);
+        List<Path> files = files();
+        Optional<Path> current =
+                files.isEmpty() || isFull(files.getLast()) ? Optional.empty() : Optional.of(files.getLast());
+        Path file = current.orElseGet(() -> fileFrom(lines.getFirst().number()));
+        for (int from = 0; from < lines.size(); ) {
+            var text = new StringBuilder(endOfTornLine(file));
+            long room = config.fileBytes() - sizeOf(file);
+            int to = from;
+            do {
+                text.append(format(lines.get(to++)));
+            } while (to < lines.size() && text.length() < room);
+            Files.write(
+                    file,
+                    text.toString().getBytes(StandardCharsets.UTF_8),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+            from = to;
+            if (from < lines.size()) {
+                file = fileFrom(lines.get(from).number());
+            }
+        }
+        dropOldest();
     }
 
     private static String endOfTornLine(Path file) throws IOException {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -38,12 +39,15 @@ import org.slf4j.LoggerFactory;
 public final class EnsembleConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleConnection.class);
     private static final int CONNECTION_TIMEOUT_MILLIS = 10_000;
+    private static final long SUSPENDED_ATTEMPT_NANOS = Duration.ofMillis(100).toNanos();
 
     /** Where the current connection, or attempt to connect, leads. */
     private volatile Ensemble ensemble;
 
     /** Where the next attempt will lead. */
     private volatile Ensemble target;
+
+    private volatile boolean suspended;
 
     private final ConnectionConfig config;
     private final Object lock = new Object();
@@ -136,6 +140,21 @@ public final class EnsembleConnection implements AutoCloseable {
         }
     }
 
+    /**
+     * While {@code value} is true, this node stays away from the ensemble, so its session expires as in a network partition. The caller must
+     * repeat the call, because an attempt that was already under way can still connect.
+     */
+    public void suspend(boolean value) {
+        suspended = value;
+        if (value && connected) {
+            try {
+                reconnect();
+            } catch (IOException failure) {
+                LOG.warn("the connection to the ZooKeeper server could not be closed", failure);
+            }
+        }
+    }
+
     /** Drops the current connection, if there is one, and continues the session at the next server. */
     private void reconnect() throws IOException {
         Optional<ZooKeeper> client = connectedClient();
@@ -194,6 +213,11 @@ public final class EnsembleConnection implements AutoCloseable {
 
     /** {@link #serving} must not offer the server in this process while the session still runs over another one. */
     private Ensemble beginAttempt() {
+        if (suspended) {
+            // The client treats any exception as a failed attempt. Blocking instead would keep it from being closed.
+            LockSupport.parkNanos(SUSPENDED_ATTEMPT_NANOS);
+            throw new IllegalStateException("the connection to ZooKeeper is suspended");
+        }
         Ensemble next = target;
         ensemble = next;
         return next;

@@ -1,5 +1,7 @@
 package dev.parley.coordination.zookeeper.server;
 
+import dev.parley.store.disk.DiskCalls;
+import dev.parley.store.disk.DiskMonitor;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -37,6 +39,7 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
 
     private final Path directory;
     private final LocalDisk disk;
+    private final DiskCalls calls;
     private final Consumer<IOException> onFailure;
     private final FileSnap snapshots;
     private final ForcedMark mark;
@@ -68,6 +71,7 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
         super(root.toFile(), root.toFile());
         this.directory = getSnapDir().toPath();
         this.disk = disk;
+        this.calls = DiskMonitor.callsAt(directory);
         this.onFailure = onFailure;
         this.snapshots = new FileSnap(getSnapDir());
         disk.forceDirectory(root);
@@ -78,8 +82,8 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
     public synchronized boolean append(Request request) throws IOException {
         requireUsable();
         try {
-            requireSpace();
-            if (!super.append(request)) {
+            calls.write(this::requireSpace);
+            if (!calls.call(() -> super.append(request))) {
                 return false;
             }
         } catch (IOException failure) {
@@ -100,7 +104,7 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
     @Override
     public synchronized void rollLog() throws IOException {
         padding = Optional.empty();
-        super.rollLog();
+        calls.write(super::rollLog);
     }
 
     /** ZooKeeper asks after each append whether a snapshot is due. Without its own padding it knows the size only after a commit. */
@@ -120,19 +124,19 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
     public synchronized void commit() throws IOException {
         requireUsable();
         try {
-            super.commit();
+            calls.sync(super::commit);
             if (newLogFile) {
                 disk.forceDirectory(directory);
                 newLogFile = false;
             }
             committed = appended;
             if (committed != NOTHING) {
-                mark.write(committed);
+                calls.write(() -> mark.write(committed));
             }
             long before = committedBytes;
             committedBytes = super.getTotalLogSize();
             if (padding.isPresent()) {
-                padding.get().committed(committedBytes - before);
+                calls.write(() -> padding.orElseThrow().committed(committedBytes - before));
             }
         } catch (IOException failure) {
             throw failed(failure);
@@ -198,7 +202,7 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
                     Files.delete(snapshot);
                 }
             }
-            cutLogsAfter(zxid);
+            calls.write(() -> cutLogsAfter(zxid));
             committed = NOTHING;
             appended = NOTHING;
             return true;

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * silently go on without is refused here, or fetched from the other members.
  */
 public final class EmbeddedZooKeeper implements AutoCloseable {
+    /** A server whose {@link #unwrittenBytes} exceed this limit must stand aside. ZooKeeper holds each such byte about three times. */
+    public static final long UNWRITTEN_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedZooKeeper.class);
 
     private static final long SPACE_CHECKED_EVERY_MILLIS = 200;
@@ -384,6 +387,19 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     /** How many transactions have left this server's data different from its leader's, not counting those of a synchronization. */
     public long digestMismatches() {
         return digestMismatches.count();
+    }
+
+    /**
+     * While {@code aside} is true, the server neither leads, follows nor takes part in elections. This method waits for nothing, and works
+     * even if the server's threads are blocked on the disk.
+     */
+    public void standAside(boolean aside) {
+        server.standAside(aside);
+    }
+
+    /** The size of the transactions that the ensemble has committed and this server has not written yet. */
+    public long unwrittenBytes() {
+        return server.unwrittenBytes();
     }
 
     public int clientPort() {

@@ -12,7 +12,7 @@ import org.apache.zookeeper.server.quorum.Vote;
  *
  * <p>A server that has stored a proposed membership elects a leader only with a majority of both the committed and the proposed voters.
  * That rule keeps the change safe, and this class leaves it in force. However, the stock election can then wait forever although all
- * servers are running. Each method removes one such deadlock. The messages keep their format, so stock servers can take part.
+ * servers are running. Each of the last three methods removes one such deadlock. The messages keep their format, so stock servers can take part.
  */
 final class JointElection extends FastLeaderElection {
     /** A server that is not yet a committed voter may not propose itself, and begins each election with this candidate. */
@@ -20,11 +20,17 @@ final class JointElection extends FastLeaderElection {
 
     private static final long BEFORE_ALL_EPOCHS = -1;
 
-    private final QuorumPeer peer;
+    private final ReconfigurablePeer peer;
 
-    JointElection(QuorumPeer peer, QuorumCnxManager connections) {
+    JointElection(ReconfigurablePeer peer, QuorumCnxManager connections) {
         super(peer, connections);
         this.peer = peer;
+    }
+
+    @Override
+    public Vote lookForLeader() throws InterruptedException {
+        peer.awaitElection();
+        return super.lookForLeader();
     }
 
     /**

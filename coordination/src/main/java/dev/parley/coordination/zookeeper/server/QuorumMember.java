@@ -1,5 +1,7 @@
 package dev.parley.coordination.zookeeper.server;
 
+import dev.parley.store.disk.DiskCalls;
+import dev.parley.store.disk.DiskMonitor;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +18,9 @@ import org.apache.zookeeper.metrics.impl.NullMetricsProvider;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.apache.zookeeper.server.quorum.Leader;
 import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
+import org.apache.zookeeper.server.quorum.LearnerHandler;
 import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
@@ -32,6 +36,8 @@ final class QuorumMember implements Server {
 
     /** Longer than an election takes whose members hear each other. */
     private static final long CONNECT_ANEW_MILLIS = 8_000;
+
+    private static final long ASIDE_POLL_MILLIS = 50;
 
     private final Main main;
     private final Thread thread;
@@ -53,6 +59,7 @@ final class QuorumMember implements Server {
         private final ObservedDatabase database;
         private final MembershipStore memberships;
         private final QuorumCheck quorumCheck;
+        private volatile boolean aside;
 
         Main(
                 EmbeddedConfig config,
@@ -70,6 +77,7 @@ final class QuorumMember implements Server {
         @Override
         protected QuorumPeer getQuorumPeer() throws SaslException {
             QuorumTimeouts timeouts = new QuorumTimeouts(config);
+            DiskCalls calls = DiskMonitor.callsAt(config.dataDir());
             QuorumPeer made = new ReconfigurablePeer(memberships) {
                 @Override
                 public void setZabState(ZabState phase) {
@@ -81,6 +89,21 @@ final class QuorumMember implements Server {
                     }
                     timeouts.enter(phase, this);
                     super.setZabState(phase);
+                }
+
+                // The loops of a leader and of a follower end when this is false. The synchronization also asks, but it
+                // would mistake an early end for success.
+                @Override
+                public boolean isRunning() {
+                    return super.isRunning() && !(aside && getZabState() == ZabState.BROADCAST);
+                }
+
+                @Override
+                void awaitElection() throws InterruptedException {
+                    database.backlog().clear();
+                    while (aside) {
+                        Thread.sleep(ASIDE_POLL_MILLIS);
+                    }
                 }
 
                 @Override
@@ -98,13 +121,13 @@ final class QuorumMember implements Server {
                 // vote twice in it.
                 @Override
                 public void setCurrentEpoch(long epoch) throws IOException {
-                    super.setCurrentEpoch(epoch);
+                    calls.write(() -> super.setCurrentEpoch(epoch));
                     LocalDisk.REAL.forceDirectory(storage.getSnapDir().toPath());
                 }
 
                 @Override
                 public void setAcceptedEpoch(long epoch) throws IOException {
-                    super.setAcceptedEpoch(epoch);
+                    calls.write(() -> super.setAcceptedEpoch(epoch));
                     LocalDisk.REAL.forceDirectory(storage.getSnapDir().toPath());
                 }
 
@@ -113,7 +136,11 @@ final class QuorumMember implements Server {
                 public void setZooKeeperServer(@Nullable ZooKeeperServer server) {
                     serving.getAndSet(Optional.ofNullable(server).map(begun -> member(begun, this)))
                             .ifPresent(ServingMember::end);
+                    database.backlog().setServing(server != null);
                     super.setZooKeeperServer(server);
+                    if (server == null && aside) {
+                        leaveAtOnce(this);
+                    }
                 }
 
                 @Override
@@ -141,6 +168,18 @@ final class QuorumMember implements Server {
                 // ZooKeeper then takes the epoch from the data by itself.
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
+            }
+        }
+
+        /**
+         * ZooKeeper's shutdown waits for the disk before it releases the followers, and until then it tells voters that the former
+         * leader still leads. Either would delay the election.
+         */
+        private static void leaveAtOnce(QuorumPeer leaving) {
+            leaving.setPeerState(QuorumPeer.ServerState.LOOKING);
+            Leader leader = leaving.leader;
+            if (leader != null) {
+                leader.getLearners().forEach(LearnerHandler::shutdown);
             }
         }
 
@@ -289,6 +328,16 @@ final class QuorumMember implements Server {
     @Override
     public Optional<ServingMember> serving() {
         return main.serving.get();
+    }
+
+    @Override
+    public void standAside(boolean aside) {
+        main.aside = aside;
+    }
+
+    @Override
+    public long unwrittenBytes() {
+        return main.database.backlog().bytes();
     }
 
     @Override

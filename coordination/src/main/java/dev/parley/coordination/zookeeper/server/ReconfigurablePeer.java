@@ -87,6 +87,9 @@ class ReconfigurablePeer extends QuorumPeer {
         return electionConnections;
     }
 
+    /** Runs on the peer's thread before each election, which it can delay. */
+    void awaitElection() throws InterruptedException {}
+
     private void restore(Agreement state) {
         // ZooKeeper only accepts a higher version, and the stored one may be 0 like the configured one.
         getQuorumVerifier().setVersion(-1);

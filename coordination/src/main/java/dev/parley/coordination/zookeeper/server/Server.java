@@ -11,6 +11,14 @@ interface Server extends AutoCloseable {
     /** Empty while it serves no clients. */
     Optional<ServingMember> serving();
 
+    /** See {@link EmbeddedZooKeeper#standAside}. A standalone server has no quorum to leave. */
+    default void standAside(boolean aside) {}
+
+    /** See {@link WriteBacklog}. A standalone server commits nothing before it has written it. */
+    default long unwrittenBytes() {
+        return 0;
+    }
+
     /** Stops it and waits for its threads. May be called twice. */
     @Override
     void close();

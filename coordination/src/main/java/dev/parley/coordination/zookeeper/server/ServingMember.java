@@ -2,6 +2,7 @@ package dev.parley.coordination.zookeeper.server;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,9 @@ public final class ServingMember {
 
     /** A leader resigns when it would have to number a transaction higher than this. */
     static final long COUNTER_MAX = 0xFFFF_FFFEL;
+
+    /** The followers share the queued bytes, so this is also the limit for all of them together. */
+    private static final long QUEUED_BYTES_MAX = 2 * EmbeddedZooKeeper.UNWRITTEN_BYTES_MAX;
 
     private final CommittedTree tree;
     private final ZooKeeperServer zooKeeper;
@@ -127,6 +131,25 @@ public final class ServingMember {
                     .forEach(id -> connected.add(Integer.parseInt(String.valueOf(id))));
         }
         return connected;
+    }
+
+    /**
+     * Disconnects the followers for which this leader has queued too much. A follower whose disk is slow reads nothing while it stores a
+     * snapshot, and ZooKeeper limits only the time that it waits for such a follower. The follower connects again by itself.
+     */
+    public void dropBackloggedFollowers() {
+        if (zooKeeper instanceof LeaderZooKeeperServer leading && leading.getLeader() != null) {
+            for (LearnerHandler follower : leading.getLeader().getLearners()) {
+                Map<String, Object> info = follower.getLearnerHandlerInfo();
+                if (info.get("queued_packets_size") instanceof Long queued && queued > QUEUED_BYTES_MAX) {
+                    LOG.atWarn()
+                            .addKeyValue("server", info.get("sid"))
+                            .addKeyValue("queued_bytes", queued)
+                            .log("disconnecting a ZooKeeper follower that does not keep up");
+                    follower.shutdown();
+                }
+            }
+        }
     }
 
     /**

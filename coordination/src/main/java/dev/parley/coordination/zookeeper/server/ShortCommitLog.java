@@ -28,9 +28,32 @@ class ShortCommitLog extends ZKDatabase {
 
     private long bytes;
 
+    private final WriteBacklog backlog = new WriteBacklog();
+    private volatile long appendedZxid;
+
     ShortCommitLog(FileTxnSnapLog storage) {
         super(storage);
         commitLogCount = PROPOSALS_MAX;
+    }
+
+    WriteBacklog backlog() {
+        return backlog;
+    }
+
+    @Override
+    public boolean append(Request request) throws IOException {
+        boolean appended = super.append(request);
+        if (appended) {
+            appendedZxid = request.getHdr().getZxid();
+        }
+        return appended;
+    }
+
+    @Override
+    public void commit() throws IOException {
+        long zxid = appendedZxid;
+        super.commit();
+        backlog.written(zxid);
     }
 
     @Override
@@ -44,6 +67,7 @@ class ShortCommitLog extends ZKDatabase {
                 return; // it was known
             }
             long size = sizeOf(request);
+            backlog.committed(request.zxid, size);
             sizes.add(size);
             bytes += size;
             while (sizes.size() > committedLog.size()) {

@@ -11,6 +11,7 @@ import dev.parley.coordination.process.Kind.Fault;
 import dev.parley.coordination.process.Kind.StartFault;
 import dev.parley.coordination.process.RunningProcess;
 import dev.parley.coordination.process.TestProcesses;
+import dev.parley.coordination.process.guard.Guard;
 import dev.parley.store.command.RestartPolicy;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +81,7 @@ class CommandProcessTest {
         var access = new ProgramAccess(
                 directory.resolve("access"), Optional.empty(), assignment -> assignment.name() + assignment.token());
         var guarding = Guarding.byThisProgram(() -> LONG, Map.of("PATH", System.getenv("PATH")), () -> new UUID(1, 2));
-        try (Programs withTokens = new Programs(guarding, Optional.of(access))) {
+        try (Programs withTokens = new Programs(guarding, Optional.of(access), guarding.patience())) {
             String script = "cat $PARLEY_ACCESS_FILE; stat -c %a $PARLEY_ACCESS_FILE";
             exit(withTokens.start(
                     List.of("sh", "-c", script),
@@ -89,6 +91,22 @@ class CommandProcessTest {
             assertEquals(List.of("Authorization: Bearer a7", "600"), said);
             Path file = directory.resolve("access").resolve(new UUID(1, 2).toString());
             await().atMost(LONG).until(() -> !Files.exists(file));
+        }
+    }
+
+    @Test
+    void theGuardKillsAProgramAtTheDeadlineAlthoughTheHeartbeatContinues() {
+        var untilDeadline = new AtomicReference<>(LONG);
+        var guarding = Guarding.byThisProgram(() -> LONG, Map.of("PATH", System.getenv("PATH")), UUID::randomUUID);
+        try (Programs limited = new Programs(guarding, Optional.empty(), untilDeadline::get)) {
+            RunningProcess program = limited.start(
+                    List.of("sh", "-c", "echo started; sleep 1000"),
+                    TestProcesses.assignment("a", "command", "{}", 7, RestartPolicy.PERMANENT),
+                    Map.of(),
+                    (stream, line) -> said.add(line));
+            await().atMost(LONG).until(() -> said.contains("started"));
+            untilDeadline.set(Duration.ofSeconds(-1));
+            assertEquals(new InstanceExit.Failed("exit status " + Guard.ABANDONED), exit(program));
         }
     }
 

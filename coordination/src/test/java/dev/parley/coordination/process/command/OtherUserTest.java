@@ -75,7 +75,8 @@ class OtherUserTest {
         return new Programs(
                 Guarding.byThisProgram(() -> LONG, environment, UUID::randomUUID)
                         .as(user),
-                Optional.of(access));
+                Optional.of(access),
+                () -> LONG);
     }
 
     private static InstanceExit exit(RunningProcess process) {

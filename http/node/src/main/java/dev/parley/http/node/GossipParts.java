@@ -6,6 +6,7 @@ import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.coordination.gossip.group.Groups;
+import dev.parley.coordination.health.DiskReports;
 import dev.parley.coordination.health.LoopSupervisor;
 import dev.parley.coordination.health.NodeReports;
 import dev.parley.coordination.zookeeper.log.ReadIndexService;
@@ -58,6 +59,7 @@ final class GossipParts implements AutoCloseable {
         groups.join("chat_servers", self.node(), Bytes.EMPTY);
         var members = new MemberWatch(new MemberFile(directory), replica, mesh::members);
         mesh.register(NodeReports.SERVICE, reports);
+        mesh.register(DiskReports.SERVICE, reports.disks());
         var readIndexes = new ReadIndexService(mesh);
         mesh.register(ReadIndexService.SERVICE, readIndexes);
         mesh.start(parts.part("links"));

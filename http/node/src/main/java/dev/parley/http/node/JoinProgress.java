@@ -57,6 +57,10 @@ final class JoinProgress {
         connection = Optional.of(opened);
     }
 
+    Optional<EnsembleConnection> connection() {
+        return connection;
+    }
+
     boolean isConnected() {
         return connection.filter(EnsembleConnection::isConnected).isPresent();
     }

@@ -6,8 +6,10 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
@@ -15,7 +17,9 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.util.FileSize;
 import dev.parley.http.node.config.LogSettings;
 import dev.parley.http.node.runtime.LogLines;
+import dev.parley.http.node.runtime.QueuedAppender;
 import dev.parley.http.node.runtime.QuorumLines;
+import dev.parley.store.disk.DiskCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,15 +49,21 @@ public final class Logs extends ContextAwareBase implements Configurator {
     public ExecutionStatus configure(LoggerContext context) {
         var stderr = new ConsoleAppender<ILoggingEvent>();
         stderr.setTarget("System.err");
-        attach(context, stderr, new LogLines("-", false), Level.WARN);
+        start(context, stderr, new LogLines("-", false));
+        attach(context, stderr, Level.WARN);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** From here on the lines of this process go where the node's configuration says. */
-    static void open(LogSettings logging, String node) {
+    /** From here on, the lines of this process pass through a queue to where the node's configuration says. */
+    static void open(LogSettings logging, String node, DiskCalls calls) {
         LoggerContext context = context();
         context.reset();
-        attach(context, file(context, logging), new LogLines(node, logging.json()), Level.INFO);
+        OutputStreamAppender<ILoggingEvent> target = file(context, logging);
+        start(context, target, QueuedAppender.passThrough());
+        var queued = new QueuedAppender(new LogLines(node, logging.json()), target, calls);
+        queued.setContext(context);
+        queued.start();
+        attach(context, queued, Level.INFO);
     }
 
     /** Another thread may be initializing the library, which holds this lock, and until then its factory is another one. */
@@ -63,14 +73,17 @@ public final class Logs extends ContextAwareBase implements Configurator {
         }
     }
 
-    private static void attach(
-            LoggerContext context, OutputStreamAppender<ILoggingEvent> appender, LogLines lines, Level level) {
-        lines.setContext(context);
-        lines.start();
+    private static void start(
+            LoggerContext context, OutputStreamAppender<ILoggingEvent> appender, Encoder<ILoggingEvent> encoder) {
+        encoder.setContext(context);
+        encoder.start();
         appender.setContext(context);
-        appender.setEncoder(lines);
-        appender.addFilter(new QuorumLines());
+        appender.setEncoder(encoder);
         appender.start();
+    }
+
+    private static void attach(LoggerContext context, Appender<ILoggingEvent> appender, Level level) {
+        appender.addFilter(new QuorumLines());
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);
         root.addAppender(appender);

@@ -7,6 +7,7 @@ import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.ensemble.EnsembleGuard;
 import dev.parley.http.node.process.ProcessParts;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.node.runtime.QueuedAppender;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
 import dev.parley.http.server.ParleyHttp;
@@ -162,6 +163,7 @@ public final class Node implements AutoCloseable {
         awaitEnd(parts.joined());
         parts.runtime().opened().close();
         LOG.atInfo().log("stopped");
+        QueuedAppender.flush();
     }
 
     /** What joining a cluster opens must not be closed while it is still being opened. */

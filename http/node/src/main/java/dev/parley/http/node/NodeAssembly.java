@@ -33,9 +33,12 @@ import dev.parley.http.node.prometheus.HealthQueryLoop;
 import dev.parley.http.node.prometheus.PrometheusClient;
 import dev.parley.http.node.runtime.CertificateWatch;
 import dev.parley.http.node.runtime.NodeEnvironment;
+import dev.parley.http.node.runtime.QueuedAppender;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StartTask;
 import dev.parley.http.server.ParleyHttp;
+import dev.parley.store.disk.DiskMonitor;
+import dev.parley.store.disk.FileKind;
 import dev.parley.store.view.Access;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,6 +90,7 @@ final class NodeAssembly {
             } catch (RuntimeException unwinding) {
                 failure.addSuppressed(unwinding);
             }
+            QueuedAppender.flush();
             if (failure instanceof UncheckedIOException && failure.getCause() instanceof IOException cause) {
                 throw NodeDirectory.unusable(config.dataDirectory(), cause);
             }
@@ -96,9 +100,10 @@ final class NodeAssembly {
 
     private Node assemble(boolean overridesPeers) {
         NodeDirectory directory = runtime.own(NodeDirectory.open(config.dataDirectory()));
+        var disk = runtime.own(new DiskMonitor(directory.fileKinds(), environment.nanos()));
         NodeIdentity identity = directory.identity();
         String id = identity.node(config.nodeId(), environment.secrets());
-        Logs.open(config.logging(), id);
+        Logs.open(config.logging(), id, disk.callsOf(FileKind.LOG));
         LOG.atInfo()
                 .addKeyValue("version", version)
                 .addKeyValue("data", directory.path())
@@ -121,14 +126,14 @@ final class NodeAssembly {
         long startNanos = runtime.nanos();
         var board = new StatusBoard(
                 new EventLog(id, self.incarnation().toString(), environment.epochMillis()),
-                new NodeReports(),
+                new NodeReports(environment.nanos()),
                 Subsystems.starting(SUBSYSTEMS));
 
         // Loops and links, which need no tables.
         runtime.own(runtime.loops()::close);
         var exposure = new Exposure(config, runtime.replica());
         Thread.ofVirtual().name("exposure").start(() -> exposure.remind(runtime.stop()));
-        Thread.ofVirtual().name("permissions").start(() -> directory.keepPrivate(runtime.stop()));
+        Thread.ofPlatform().daemon().name("permissions").start(() -> directory.keepPrivate(runtime.stop()));
         EnforcementMark mark = identity.enforcement();
         var gossip = runtime.own(GossipParts.open(
                 cluster,
@@ -151,7 +156,7 @@ final class NodeAssembly {
         var voters = new VoterService(
                 runtime.replica(),
                 progress.presence()::alive,
-                gossip.mesh()::suspected,
+                () -> board.reports().unavailable(gossip.mesh().suspected()),
                 overridesPeers,
                 environment.nanos());
         var alarm = new HistoryAlarm(board.events());
@@ -164,8 +169,22 @@ final class NodeAssembly {
                 storeFiles,
                 exposure,
                 alarm,
+                disk,
+                board.reports(),
                 environment.nanos(),
                 startNanos);
+        var stallGuard = new StallGuard(
+                config.storage().stallTimeout(),
+                new StallGuard.Parts(
+                        disk,
+                        runtime.replica(),
+                        server,
+                        progress,
+                        voters::view,
+                        gossip.mesh(),
+                        board.reports(),
+                        environment.nanos()));
+        runtime.loops().part("disk").execute(() -> stallGuard.run(runtime.stop()));
         var surroundings = new Surroundings(config, runtime.replica(), () -> servers(voters));
         var outgoing = runtime.own(
                 new OutgoingPost(surroundings::rule, config.hooks().key().map(BodySignature::new)));
@@ -265,7 +284,7 @@ final class NodeAssembly {
         var reconciler = new LivenessReconciler(
                 self, version, config.labels(), config.zookeeper().expectedNodes());
         Map<String, BooleanSupplier> working = Map.of(
-                "persistence", state.storeFiles()::isOpen,
+                "persistence", () -> state.storeFiles().isOpen() && !state.isDiskStalled(),
                 "store", () -> runtime.replica().status().ready(),
                 "cluster", () -> state.zookeeper().state().equals("connected"),
                 "notification", () -> !gossip.mesh().self().node().isEmpty(),

@@ -1,12 +1,16 @@
 package dev.parley.http.node;
 
 import dev.parley.coordination.gossip.Mesh;
+import dev.parley.coordination.health.DiskStatus;
+import dev.parley.coordination.health.NodeReports;
 import dev.parley.http.api.cluster.HistoryConflict;
 import dev.parley.http.api.cluster.NodeFacts;
 import dev.parley.http.api.cluster.Voters;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import dev.parley.http.node.directory.LocalTables;
 import dev.parley.http.node.directory.StoreFiles;
+import dev.parley.http.node.runtime.QueuedAppender;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.DiskShortage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +30,8 @@ record NodeState(
         StoreFiles storeFiles,
         Exposure exposure,
         HistoryAlarm alarm,
+        DiskMonitor disk,
+        NodeReports reports,
         LongSupplier nanos,
         long startNanos)
         implements NodeFacts {
@@ -58,6 +64,33 @@ record NodeState(
     @Override
     public Set<String> suspected() {
         return mesh.suspected();
+    }
+
+    @Override
+    public Set<String> unavailable() {
+        return reports.unavailable(suspected());
+    }
+
+    @Override
+    public Optional<DiskStatus> ownDisk() {
+        return Optional.ofNullable(reports.disks().current().get(setup.self().node()));
+    }
+
+    @Override
+    public Optional<DiskMonitor> diskMonitor() {
+        return Optional.of(disk);
+    }
+
+    @Override
+    public long unwrittenBytes() {
+        return server.running()
+                .map(own -> own.ensemble().server().unwrittenBytes())
+                .orElse(0L);
+    }
+
+    @Override
+    public long droppedLogLines() {
+        return QueuedAppender.droppedLines();
     }
 
     @Override

@@ -32,7 +32,7 @@ final class OwnHistory {
     private final VoterService voters;
     private final HistoryReport.Sender sender;
 
-    /** Cached, because the store cannot tell its log while a flush waits for the disk. */
+    /** Empty until the tables are bound to a log. */
     private volatile String log = "";
 
     OwnHistory(NodeSetup setup, StateStore store, SwitchableReplica replica, OwnServer server, VoterService voters) {

@@ -4,6 +4,7 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.log.LogTail;
+import dev.parley.store.replica.LocalReplica;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.storage.StateStore;
 import dev.parley.store.storage.StateView;
@@ -118,6 +119,11 @@ final class SwitchableReplica implements Replica {
     /** Whether the node follows the log. */
     boolean isJoined() {
         return current.get().stage() instanceof Stage.Open;
+    }
+
+    /** See {@link LocalReplica#silence}. It is zero while the node does not follow the log. */
+    Duration silence() {
+        return current.get().stage() instanceof Stage.Open(LocalReplica local) ? local.silence() : Duration.ZERO;
     }
 
     /** What the node waits for; empty when it is ready. */

@@ -60,7 +60,7 @@ final class NodeMonitorTest {
                 alone,
                 new TestFacts(),
                 new Presence(),
-                new StatusBoard(events, new NodeReports(), Subsystems.starting(List.of(parts))),
+                new StatusBoard(events, new NodeReports(System::nanoTime), Subsystems.starting(List.of(parts))),
                 Map.of(),
                 new LoopSupervisor(System::nanoTime),
                 NodeEnvironment.real()));

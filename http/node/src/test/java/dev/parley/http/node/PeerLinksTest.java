@@ -122,7 +122,7 @@ class PeerLinksTest {
         private static StatusBoard board() {
             return new StatusBoard(
                     new EventLog("n", "00000000", System::currentTimeMillis),
-                    new NodeReports(),
+                    new NodeReports(System::nanoTime),
                     Subsystems.starting(List.of()));
         }
 

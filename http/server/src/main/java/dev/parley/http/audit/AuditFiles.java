@@ -1,5 +1,7 @@
 package dev.parley.http.audit;
 
+import dev.parley.store.disk.DiskCalls;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.merkle.Frontier;
 import dev.parley.store.merkle.GrowingFrontier;
 import dev.parley.store.merkle.Hash;
@@ -36,6 +38,7 @@ final class AuditFiles implements AutoCloseable {
     private static final Pattern FULL = Pattern.compile("audit-\\d{6}\\.log");
 
     private final Path directory;
+    private final DiskCalls calls;
     private final String node;
     private final long bytesMax;
     private final Supplier<String> ids;
@@ -83,6 +86,7 @@ final class AuditFiles implements AutoCloseable {
     /** @param bytesMax a new file begins at this size */
     AuditFiles(Path directory, String node, long bytesMax, Supplier<String> ids, LongSupplier epochMillis) {
         this.directory = directory;
+        this.calls = DiskMonitor.callsAt(directory);
         this.node = node;
         this.bytesMax = bytesMax;
         this.ids = ids;
@@ -110,6 +114,11 @@ final class AuditFiles implements AutoCloseable {
 
     String node() {
         return node;
+    }
+
+    /** Whether a write or an fsync has been unfinished for this long. It does not wait for the lock. */
+    boolean hasStalledFor(long millis) {
+        return calls.oldestUnfinished().toMillis() >= millis;
     }
 
     /** Whether a node wrote here before. */
@@ -189,7 +198,7 @@ final class AuditFiles implements AutoCloseable {
         ByteBuffer rest = ByteBuffer.wrap(lines.toByteArray());
         try {
             while (rest.hasRemaining()) {
-                open.channel.write(rest);
+                calls.write(() -> open.channel.write(rest));
             }
         } catch (IOException failure) {
             takeBack(open, failure);
@@ -211,7 +220,7 @@ final class AuditFiles implements AutoCloseable {
 
     private Open next(Open full) throws IOException {
         AuditRoot former = rootOf(full);
-        full.channel.force(true);
+        calls.sync(() -> full.channel.force(true));
         putAside(directory.resolve(CURRENT));
         full.channel.close();
         current = null;
@@ -280,7 +289,7 @@ final class AuditFiles implements AutoCloseable {
             channel = open.channel;
             root = rootOf(open);
         }
-        channel.force(false); // without the lock, because lines can be written meanwhile
+        calls.sync(() -> channel.force(false)); // without the lock, because lines can be written meanwhile
         return Optional.of(root);
     }
 

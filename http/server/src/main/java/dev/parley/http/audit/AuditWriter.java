@@ -137,7 +137,10 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     @Override
     public boolean hasRoom() {
         return whenFull == WhenFull.DROP
-                || writable && waiting.size() < WAITING_MAX / 2 && waitingBytes.get() < WAITING_BYTES_MAX / 2;
+                || writable
+                        && !files.hasStalledFor(SAFE_WITHIN_MILLIS)
+                        && waiting.size() < WAITING_MAX / 2
+                        && waitingBytes.get() < WAITING_BYTES_MAX / 2;
     }
 
     @Override
@@ -178,6 +181,9 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     public AuditPage search(AuditQuery query) throws IOException {
         if (query.before().isEmpty()) {
             flush(); // so that users find the request that they have just made
+        }
+        if (files.hasStalledFor(CLOSED_WITHIN_MILLIS / 2)) {
+            throw new IOException("the disk that holds the audit log has stalled");
         }
         return AuditSearch.run(files, query);
     }

@@ -290,7 +290,7 @@ public final class TestServer implements AutoCloseable {
     public static StatusBoard board() {
         return new StatusBoard(
                 new EventLog("n1", "12345678", System::currentTimeMillis),
-                new NodeReports(),
+                new NodeReports(System::nanoTime),
                 Subsystems.starting(List.of("gateway", "store")));
     }
 

@@ -20,6 +20,7 @@ public final class ClusterCheck {
         var check = new ClusterCheck();
         var memberCheck = new MemberCheck(status, members);
         check.readiness(ready, status, memberCheck.majorityIsRunning());
+        check.findings.addAll(DiskCheck.of(status, members));
         check.damagedTables(status);
         check.storedEnsemble(status);
         check.findings.addAll(memberCheck.findings());
@@ -31,9 +32,12 @@ public final class ClusterCheck {
         String node = status.path("node").asText("the node");
         JsonNode disk = ready.has("disk") ? ready.path("disk") : status.path("disk");
         boolean isLogFull = status.path("log_full").asBoolean();
-        if (!ready.path("ready").asBoolean()) {
+        // A stalled disk has its own finding. The advice for a lost quorum would be wrong for it, and could lose
+        // writes.
+        boolean isStalled = DiskCheck.isStalled(status.path("disk_io"));
+        if (!ready.path("ready").asBoolean() && !isStalled) {
             findings.add(ReadinessCheck.explain(node, ready, status, majorityIsRunning));
-        } else if (!isLogFull && !disk.isObject()) {
+        } else if (!isStalled && !isLogFull && !disk.isObject()) {
             findings.add(Diagnosis.ok(node + " serves reads and writes"));
         }
         if (isLogFull) {

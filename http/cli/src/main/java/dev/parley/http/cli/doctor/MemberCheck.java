@@ -42,15 +42,16 @@ final class MemberCheck {
     /** Whether so many nodes answer that a missing quorum must have another cause than lost machines. */
     boolean majorityIsRunning() {
         return voters.path("live").asInt() > voters.path("total").asInt() / 2
-                || members.size() > 1 && running.size() == members.size();
+                || members.size() > 1
+                        && members.stream().allMatch(member -> isRunning(member) || isStalled(id(member)));
     }
 
     List<Diagnosis> findings() {
         List<Diagnosis> findings = new ArrayList<>();
         members.stream()
-                .filter(member -> !isRunning(member) && !missingVoters.contains(id(member)))
+                .filter(member -> !isRunning(member) && !missingVoters.contains(id(member)) && !isStalled(id(member)))
                 .forEach(member -> findings.add(absentMember(member)));
-        missingVoters.forEach(voter -> findings.add(missingVoter(voter)));
+        missingVoters.stream().filter(voter -> !isStalled(voter)).forEach(voter -> findings.add(missingVoter(voter)));
         List<String> versions = members.stream()
                 .filter(member -> isRunning(member) && member.has("version"))
                 .map(member -> member.path("version").asText())
@@ -69,6 +70,12 @@ final class MemberCheck {
             }
         }
         return findings;
+    }
+
+    /** {@link DiskCheck} reports such a member, which must not be described as down. */
+    private boolean isStalled(String id) {
+        return members.stream()
+                .anyMatch(member -> id(member).equals(id) && state(member).equals("stalled"));
     }
 
     private Diagnosis absentMember(JsonNode member) {
@@ -159,7 +166,7 @@ final class MemberCheck {
     }
 
     private static boolean isRunning(JsonNode member) {
-        return !List.of("away", "suspected").contains(state(member));
+        return !List.of("away", "suspected", "stalled").contains(state(member));
     }
 
     private static String state(JsonNode member) {

@@ -340,6 +340,12 @@ public enum Setting {
             SettingType.BYTES,
             "256MiB",
             "The minimum free disk space. Below this amount, writes that need more space are refused" + " with 507."),
+    STORAGE_STALL_TIMEOUT(
+            "storage.stall-timeout",
+            SettingType.DURATION,
+            "2s",
+            "How long a write or an fsync may take before the disk counts as stalled, from 1s to 10m. A node with a"
+                    + " stalled disk steps aside if other nodes can take over, and returns when the disk responds."),
     COMPACTION_AGE(
             "compaction.age",
             SettingType.DURATION,

@@ -6,12 +6,14 @@ import java.time.Duration;
  * @param logBytesMax bytes of the replicated log that are not trimmed
  * @param reserveBytes of the disk
  */
-public record StorageSettings(long memtableBytes, Duration flushInterval, long logBytesMax, long reserveBytes) {
+public record StorageSettings(
+        long memtableBytes, Duration flushInterval, long logBytesMax, long reserveBytes, Duration stallTimeout) {
     static StorageSettings from(ConfigSources sources) {
         return new StorageSettings(
                 sources.bytes(Setting.STORAGE_MEMTABLE_BYTES, 1 << 20, 1 << 30),
                 sources.duration(Setting.STORAGE_FLUSH_INTERVAL, Duration.ofMillis(100), Duration.ofHours(1)),
                 sources.bytes(Setting.LOG_BYTES_MAX, 1 << 20, 1L << 36),
-                sources.bytes(Setting.STORAGE_RESERVE, 1, 1L << 40));
+                sources.bytes(Setting.STORAGE_RESERVE, 1, 1L << 40),
+                sources.duration(Setting.STORAGE_STALL_TIMEOUT, Duration.ofSeconds(1), Duration.ofMinutes(10)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.node.directory;
 
 import dev.parley.http.api.access.EnforcementMark;
+import dev.parley.store.disk.DiskMonitor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ final class EnforcementFile implements EnforcementMark {
                 if (wanted) {
                     NodeIdentity.replace(file, ""); // empty, so that a full disk takes it
                 } else {
-                    Files.deleteIfExists(file);
+                    DiskMonitor.callsAt(file).write(() -> Files.deleteIfExists(file));
                 }
                 isOnDisk = wanted;
             } catch (IOException | UncheckedIOException failure) {

@@ -3,6 +3,7 @@ package dev.parley.http.node.directory;
 import dev.parley.http.node.process.ProcessDirectories;
 import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.disk.FileKind;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -176,6 +178,18 @@ public final class NodeDirectory implements AutoCloseable {
 
     public Path certificates() {
         return path.resolve("tls");
+    }
+
+    /** The kind of the files in each directory that the running node writes. */
+    public Map<Path, FileKind> fileKinds() {
+        return Map.of(
+                zookeeper(), FileKind.ZOOKEEPER,
+                tables(), FileKind.TABLES,
+                path.resolve("identity"), FileKind.IDENTITY,
+                gossip(), FileKind.CHAT,
+                audit(), FileKind.AUDIT,
+                forProcesses().output(), FileKind.PROCESS_OUTPUT,
+                forProcesses().access(), FileKind.PROCESS_OUTPUT);
     }
 
     public NodeIdentity identity() {

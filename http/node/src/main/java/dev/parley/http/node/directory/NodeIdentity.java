@@ -2,6 +2,7 @@ package dev.parley.http.node.directory;
 
 import dev.parley.http.api.access.EnforcementMark;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
@@ -244,12 +245,14 @@ public final class NodeIdentity {
     public static void replace(Path file, byte[] content) {
         Path aside = file.resolveSibling(file.getFileName() + ".new");
         try {
-            PrivateFiles.create(aside);
-            try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.WRITE)) {
-                channel.write(ByteBuffer.wrap(content));
-                channel.force(true);
-            }
-            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+            DiskMonitor.callsAt(file).sync(() -> {
+                PrivateFiles.create(aside);
+                try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.WRITE)) {
+                    channel.write(ByteBuffer.wrap(content));
+                    channel.force(true);
+                }
+                Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
+            });
             DurableDirectories.forceNameOf(file);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -1,7 +1,6 @@
 package dev.parley.http.node.process;
 
 import dev.parley.coordination.gossip.PeerIdentity;
-import dev.parley.coordination.health.NodeReports.Report;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.outgoing.OutgoingPost;
 import dev.parley.coordination.process.Kinds;
@@ -63,10 +62,10 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
             OutgoingPost outgoing,
             FaultHandler faults,
             NodeEnvironment ambient) {
-        Programs programs = ProgramSetup.open(config, session, directories, sign, ambient);
-        NodeKinds kinds = NodeKinds.open(config, programs, outgoing, replica, ambient);
         Consumer<String> halt = why -> faults.fault(why, new IllegalStateException(why));
         var agent = new ProcessAgent(node, replica, session, ambient.nanos(), halt);
+        Programs programs = ProgramSetup.open(config, session, agent::untilDeadline, directories, sign, ambient);
+        NodeKinds kinds = NodeKinds.open(config, programs, outgoing, replica, ambient);
         var host = new Supervisor(new Supervisor.Parts(
                 kinds.kinds(),
                 agent,
@@ -90,10 +89,7 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
     }
 
     private static boolean isLeaving(LiveMember liveMember, StatusBoard board) {
-        return board.reports()
-                .of(new PeerIdentity(liveMember.node(), liveMember.incarnation()))
-                .map(Report::leaving)
-                .orElse(false);
+        return board.reports().isLeaving(new PeerIdentity(liveMember.node(), liveMember.incarnation()));
     }
 
     @Override

@@ -41,12 +41,14 @@ final class ProgramSetup {
 
     /**
      * @param session how long this node may be silent, as ZooKeeper granted it
+     * @param untilDeadline how long programs may still run if the cluster does not answer again
      * @param sign makes a signature that only the cluster can make
      * @throws ConfigException when programs cannot run as the user that is configured
      */
     static Programs open(
             ProcessSettings config,
             Supplier<Duration> session,
+            Supplier<Duration> untilDeadline,
             ProcessDirectories directories,
             UnaryOperator<String> sign,
             NodeEnvironment ambient) {
@@ -58,14 +60,14 @@ final class ProgramSetup {
         if (config.user().isEmpty()) {
             var access = new ProgramAccess(directories.access(), Optional.empty(), token);
             clear(access);
-            return new Programs(guarding, Optional.of(access));
+            return new Programs(guarding, Optional.of(access), untilDeadline);
         }
         try {
             ProgramUser user = ProgramUser.find(config.user().get());
             var access = new ProgramAccess(outside(directories.data()), Optional.of(user.ids()), token);
             new UserTrial(user).run(access, directories.data());
             clear(access);
-            return new Programs(guarding.as(user), Optional.of(access));
+            return new Programs(guarding.as(user), Optional.of(access), untilDeadline);
         } catch (UnusableUser refused) {
             throw new ConfigException(Setting.PROCESSES_USER.key() + " " + refused.getMessage());
         }

@@ -14,6 +14,7 @@ public final class HaltOnFault implements FaultHandler {
     @Override
     public void fault(String invariant, Throwable cause) {
         LOG.atError().setCause(cause).addKeyValue("invariant", invariant).log("halting");
+        QueuedAppender.flush();
         Runtime.getRuntime().halt(EXIT_CODE);
     }
 }

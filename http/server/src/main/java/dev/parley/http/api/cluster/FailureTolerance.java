@@ -20,7 +20,7 @@ final class FailureTolerance {
             return 0;
         }
         Set<String> live = new HashSet<>(facts.alive());
-        live.removeAll(facts.suspected());
+        live.removeAll(facts.unavailable());
         return replica.view()
                 .map(view -> {
                     try (view) {

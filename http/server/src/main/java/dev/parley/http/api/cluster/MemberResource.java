@@ -80,7 +80,7 @@ public final class MemberResource implements Resource {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("members").array();
             for (Member member : Members.all(read.view())) {
-                if (all || isThere(read.view(), member.node())) {
+                if (all || states.isPresent(read.view(), member.node())) {
                     write(json, read.view(), member, voters);
                 }
             }
@@ -94,7 +94,8 @@ public final class MemberResource implements Resource {
         String id = id(ctx.pathParam("id"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
-            Optional<Member> member = Members.find(read.view(), id).filter(found -> isThere(read.view(), found.node()));
+            Optional<Member> member =
+                    Members.find(read.view(), id).filter(found -> states.isPresent(read.view(), found.node()));
             if (member.isEmpty()) {
                 throw read.mark(Problem.of(
                         ProblemType.NO_SUCH_MEMBER, "Node " + id + " is down, or is not a member of the cluster."));
@@ -103,11 +104,6 @@ public final class MemberResource implements Resource {
             write(json, read.view(), member.get(), facts.voters().count());
             return read.mark(Answer.json(200, json));
         }
-    }
-
-    /** It attends, or is about to. */
-    private boolean isThere(MapView view, String node) {
-        return !states.of(view, node).equals(MemberStates.AWAY);
     }
 
     private void write(JsonWriter json, MapView view, Member member, Optional<VoterCount> voters) {
@@ -132,6 +128,7 @@ public final class MemberResource implements Resource {
         json.name("store").text(member.store().toString());
         json.name("format_level").number(member.formatLevel());
         json.name("durable_index").number(member.durable());
+        states.disk(member.node()).ifPresent(disk -> DiskJson.write(json, disk));
         json.end();
     }
 

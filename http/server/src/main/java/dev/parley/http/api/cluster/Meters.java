@@ -113,6 +113,7 @@ public final class Meters {
         trimHeldBy = MultiGauge.builder("parley.trim.held.by")
                 .description("Set to 1 for each lagging node that prevents the log from being trimmed.")
                 .register(registry);
+        DiskMeters.register(registry, facts);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
     }

@@ -1,5 +1,7 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.health.DiskStatus;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.ReplicaConfig;
 import dev.parley.store.storage.DiskShortage;
@@ -24,6 +26,34 @@ public interface NodeFacts {
 
     /** Ids of the nodes that do not answer this node's probes, long before they cease to be {@link #alive}. */
     Set<String> suspected();
+
+    /** The suspected nodes, the nodes whose reports have expired, and the nodes whose disks have stalled, which may include this node. */
+    default Set<String> unavailable() {
+        return suspected();
+    }
+
+    /** Empty until the node has checked its disk for the first time. */
+    default Optional<DiskStatus> ownDisk() {
+        return Optional.empty();
+    }
+
+    default boolean isDiskStalled() {
+        return ownDisk().filter(disk -> disk.state().isStalled()).isPresent();
+    }
+
+    /** Empty for a server that has no data directory. */
+    default Optional<DiskMonitor> diskMonitor() {
+        return Optional.empty();
+    }
+
+    /** The size of the committed transactions that this node's ZooKeeper server has not written yet. */
+    default long unwrittenBytes() {
+        return 0;
+    }
+
+    default long droppedLogLines() {
+        return 0;
+    }
 
     /** What this node does to get the tables of another one; empty when it needs none. */
     default Optional<Rebuild> rebuild() {

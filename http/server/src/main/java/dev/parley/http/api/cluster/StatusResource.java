@@ -1,5 +1,6 @@
 package dev.parley.http.api.cluster;
 
+import dev.parley.coordination.health.DiskStatus;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -16,7 +17,11 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.store.replica.Replica.Status;
 import io.javalin.http.Context;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** {@code /v1/status}, {@code /livez} and {@code /readyz}: this node, as it sees itself. */
@@ -58,7 +63,7 @@ public final class StatusResource implements Resource {
         Params params = request.params(List.of("consistency"), IGNORED_BY_PROBES);
         boolean stale = ReadLevel.of(params).stale();
         Status status = request.replica().status();
-        boolean ready = !leaves() && (stale ? status.staleReady() : readiness.isReady(status));
+        boolean ready = !leaves() && (stale ? status.staleReady() : readiness.isReady(status) && !hasSteppedAside());
         if (!ready) {
             throw Problem.of(ProblemType.NOT_READY, why(status))
                     .with(json -> json.name("ready").bool(false))
@@ -80,8 +85,27 @@ public final class StatusResource implements Resource {
         return stopping.getAsBoolean() || board.isDraining();
     }
 
+    private boolean hasSteppedAside() {
+        return facts.ownDisk()
+                .filter(disk -> disk.state() == DiskStatus.State.STEPPED_ASIDE)
+                .isPresent();
+    }
+
+    /** A deposed leader's last report can outlive the election, so the highest epoch counts. */
+    private Optional<String> zooKeeperLeader() {
+        Set<String> suspected = facts.suspected();
+        return board.reports().disks().current().entrySet().stream()
+                .filter(report -> report.getValue().ledEpoch().isPresent() && !suspected.contains(report.getKey()))
+                .max(Comparator.comparingLong(
+                        report -> report.getValue().ledEpoch().orElseThrow()))
+                .map(Map.Entry::getKey);
+    }
+
     private List<String> missing(Status status, boolean stale) {
         List<String> missing = new ArrayList<>();
+        if (!stale && facts.isDiskStalled()) {
+            missing.add("persistence");
+        }
         if (!stale && !facts.zookeeper().state().equals("connected")) {
             missing.add("cluster");
         }
@@ -100,6 +124,9 @@ public final class StatusResource implements Resource {
         }
         if (stopping.getAsBoolean()) {
             return "The node is stopping.";
+        }
+        if (facts.isDiskStalled() && status.problem().isEmpty()) {
+            return "The node's disk has stalled.";
         }
         return status.problem().isEmpty()
                 ? "The store is not ready yet."
@@ -125,6 +152,7 @@ public final class StatusResource implements Resource {
         }
         json.name("zookeeper").object();
         json.name("state").text(zookeeper.state()).name("mode").text(zookeeper.mode());
+        zooKeeperLeader().ifPresent(leader -> json.name("leader").text(leader));
         facts.entryBytesMax().ifPresent(bytes -> json.name("entry_bytes_max").number(bytes));
         json.end();
         facts.voters().count().ifPresent(voters -> VoterJson.write(json, voters, request.replica(), facts));
@@ -157,6 +185,7 @@ public final class StatusResource implements Resource {
             json.endArray();
         }
         facts.diskShortage().ifPresent(shortage -> DiskReport.write(json, shortage));
+        facts.ownDisk().ifPresent(disk -> DiskJson.write(json, disk));
         if (!facts.waitingFor().isEmpty()) {
             json.name("waiting_for").text(facts.waitingFor());
         }

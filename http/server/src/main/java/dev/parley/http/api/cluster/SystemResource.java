@@ -80,7 +80,8 @@ public final class SystemResource implements Resource {
         Replica.Status own = request.replica().status();
         boolean refusesWrites = !own.accepting()
                 || states.facts().isLogFull(own)
-                || states.facts().diskShortage().isPresent();
+                || states.facts().diskShortage().isPresent()
+                || states.facts().isDiskStalled();
         String status =
                 refusesWrites ? "critical" : own.ready() && well && stored.unopenable() == 0 ? "healthy" : "degraded";
         JsonWriter json = new JsonWriter(256);

@@ -13,7 +13,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -62,7 +61,7 @@ record SnapshotUpload(LedgerSnapshot.Source source, Bytes fingerprint, Closeable
     private static Bytes store(Request request, FileChannel file, FileStore disk, LongSupplier nanos)
             throws IOException {
         MessageDigest digest = Sha256.begin();
-        OutputStream out = Channels.newOutputStream(file);
+        OutputStream out = ScratchFile.outputOf(file);
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int count = fill(request, buffer, nanos); count > 0; count = fill(request, buffer, nanos)) {
             if (disk.getUsableSpace() < DISK_RESERVE_BYTES + file.size()) {

@@ -1,10 +1,11 @@
 package dev.parley.http.etcd.snapshot;
 
+import dev.parley.http.ScratchFile;
+import dev.parley.store.disk.DiskCalls;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -30,7 +31,7 @@ final class BoltWriter {
     BoltWriter(FileChannel file) throws IOException {
         this.file = file;
         file.position((long) METAS * PAGE_BYTES);
-        this.out = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES);
+        this.out = new BufferedOutputStream(ScratchFile.outputOf(file), BUFFER_BYTES);
     }
 
     /** What stands in a page under a key: a value, or a page below. */
@@ -111,7 +112,8 @@ final class BoltWriter {
                     .putLong(number);
             meta.putLong(BoltFormat.checksum(meta)).clear();
             for (long at = (long) number * PAGE_BYTES; meta.hasRemaining(); ) {
-                at += file.write(meta, at);
+                long position = at;
+                at += DiskCalls.UNMONITORED.call(() -> file.write(meta, position));
             }
         }
     }

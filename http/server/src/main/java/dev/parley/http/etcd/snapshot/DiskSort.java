@@ -8,7 +8,6 @@ import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,7 +69,7 @@ final class DiskSort implements Closeable {
         }
         FileChannel to = file.get();
         long from = to.position();
-        var out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(to), BUFFER_BYTES));
+        var out = new DataOutputStream(new BufferedOutputStream(ScratchFile.outputOf(to), BUFFER_BYTES));
         for (Entry entry : newest) {
             out.writeInt(entry.key().length);
             out.writeInt(entry.value().length);

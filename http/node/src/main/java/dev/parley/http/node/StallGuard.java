@@ -1,0 +1,153 @@
+package dev.parley.http.node;
+
+import dev.parley.coordination.gossip.Mesh;
+import dev.parley.coordination.gossip.Priority;
+import dev.parley.coordination.health.DiskReports;
+import dev.parley.coordination.health.DiskStatus;
+import dev.parley.coordination.health.NodeReports;
+import dev.parley.coordination.health.StallPolicy;
+import dev.parley.coordination.health.StallPolicy.Decision;
+import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
+import dev.parley.coordination.zookeeper.server.ServingMember;
+import dev.parley.coordination.zookeeper.voters.EnsembleView;
+import dev.parley.coordination.zookeeper.voters.VoterCount;
+import dev.parley.http.node.ensemble.OwnServer;
+import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.disk.DiskMonitor;
+import dev.parley.store.disk.FileKind;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies {@link StallPolicy} ten times a second, and reports the state of the disk to all nodes.
+ *
+ * <p>This thread must keep running while the disk does not, so it reads only what is in memory. In particular, it never reads the tables.
+ */
+final class StallGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(StallGuard.class);
+    private static final Duration INTERVAL = Duration.ofMillis(100);
+    private static final int INTERVALS_PER_REPORT = 5;
+
+    record Parts(
+            DiskMonitor disk,
+            SwitchableReplica replica,
+            OwnServer server,
+            JoinProgress progress,
+            Supplier<Optional<EnsembleView>> ensemble,
+            Mesh mesh,
+            NodeReports reports,
+            LongSupplier nanos) {}
+
+    private final Parts parts;
+    private final String self;
+    private final StallPolicy policy;
+    private Decision previous = new Decision(DiskStatus.State.WORKING, Set.of(), false);
+
+    StallGuard(Duration stallTimeout, Parts parts) {
+        this.parts = parts;
+        this.self = parts.mesh().self().node();
+        this.policy = new StallPolicy(
+                stallTimeout,
+                EmbeddedZooKeeper.UNWRITTEN_BYTES_MAX,
+                parts.nanos().getAsLong());
+    }
+
+    void run(StopSignal stop) {
+        long round = 0;
+        do {
+            check(round++ % INTERVALS_PER_REPORT == 0);
+        } while (stop.of(INTERVAL));
+    }
+
+    private void check(boolean isReportDue) {
+        Optional<EmbeddedZooKeeper> server =
+                parts.server().running().map(running -> running.ensemble().server());
+        var seen = new StallPolicy.Observation(
+                parts.disk().oldestUnfinished(),
+                parts.replica().silence(),
+                server.map(EmbeddedZooKeeper::unwrittenBytes).orElse(0L));
+        Decision decision = policy.decide(seen, cluster(), parts.nanos().getAsLong());
+        if (isReportDue || !decision.equals(previous)) {
+            report(decision, seen, server.flatMap(EmbeddedZooKeeper::serving));
+            logChange(decision, seen);
+        }
+        previous = decision;
+
+        server.ifPresent(own -> own.standAside(decision.leavesQuorum()));
+        parts.progress().connection().ifPresent(connection -> connection.suspend(decision.disconnects()));
+        server.flatMap(EmbeddedZooKeeper::serving).ifPresent(ServingMember::dropBackloggedFollowers);
+    }
+
+    private StallPolicy.Cluster cluster() {
+        Set<String> healthy = new HashSet<>(parts.reports().recentlyReady());
+        healthy.removeAll(parts.mesh().suspected());
+        parts.reports().disks().current().forEach((node, disk) -> {
+            if (disk.state() != DiskStatus.State.WORKING) {
+                healthy.remove(node);
+            }
+        });
+        Set<String> voters = parts.ensemble().get().stream()
+                .flatMap(view -> view.count(Set.of(), 0).seats().stream())
+                .map(VoterCount.Seat::node)
+                .collect(Collectors.toSet());
+        return new StallPolicy.Cluster(self, healthy, voters);
+    }
+
+    private void report(Decision decision, StallPolicy.Observation seen, Optional<ServingMember> serving) {
+        var status = new DiskStatus(
+                decision.state(),
+                labels(decision),
+                oldestEssential(seen.oldestCalls()),
+                parts.disk().recentSyncs(),
+                serving.filter(ServingMember::isLeader)
+                        .map(leader -> OptionalLong.of(leader.voter().epoch()))
+                        .orElseGet(OptionalLong::empty));
+        parts.reports().disks().put(self, status);
+        parts.mesh().sendToAll(DiskReports.SERVICE, Priority.CONTROL, status.encode());
+    }
+
+    private static List<String> labels(Decision decision) {
+        return decision.stalledFiles().stream().map(FileKind::label).toList();
+    }
+
+    private static Duration oldestEssential(Map<FileKind, Duration> ages) {
+        return Collections.max(ages.entrySet().stream()
+                .filter(age -> age.getKey().isEssential())
+                .map(Map.Entry::getValue)
+                .toList());
+    }
+
+    private void logChange(Decision now, StallPolicy.Observation seen) {
+        if (now.stalledFiles().equals(previous.stalledFiles()) && now.disconnects() == previous.disconnects()) {
+            return;
+        }
+        if (now.stalledFiles().isEmpty()) {
+            LOG.atInfo().log("the disk is making progress again");
+            return;
+        }
+        LOG.atWarn()
+                .addKeyValue("files", labels(now))
+                .addKeyValue(
+                        "oldest_call_ms",
+                        Collections.max(seen.oldestCalls().values()).toMillis())
+                .addKeyValue("unwritten_bytes", seen.unwrittenBytes())
+                .log(
+                        switch (now.state()) {
+                            case STEPPED_ASIDE -> "the disk has stalled; this node steps aside until the disk recovers";
+                            case STALLED ->
+                                "the disk has stalled; this node keeps trying because no other nodes can take over";
+                            case WORKING, SLOW -> "some files cannot be written; the node keeps serving requests";
+                        });
+    }
+}
