@@ -7,6 +7,8 @@ import dev.parley.http.cli.bench.load.BenchPlan.Workload;
 import dev.parley.http.cli.bench.load.BenchReport;
 import dev.parley.http.cli.bench.load.Comparison;
 import dev.parley.http.cli.bench.load.Comparison.Load;
+import dev.parley.http.cli.bench.load.Comparison.Window;
+import dev.parley.http.cli.bench.load.ServerMeter;
 import dev.parley.http.cli.bench.load.ZooKeeperLoad;
 import dev.parley.http.cli.shared.output.ProgressLine;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "compare",
         description = "Compares the speed of Parley and etcd on this machine. Starts three nodes of each, runs the"
-                + " same workloads on both in alternating rounds, and prints the medians and their ratio. All"
+                + " same workloads on both in alternating rounds, and prints the medians and their ratio,"
+                + " the processor time per operation of all three servers, and the memory of the largest. All"
                 + " requests go first to the leader, and then to a follower. For Parley, these are the roles of"
                 + " the nodes' ZooKeeper servers. Keep the machine otherwise idle.")
 final class CompareCommand extends BaseCommand implements Runnable {
@@ -117,6 +120,13 @@ final class CompareCommand extends BaseCommand implements Runnable {
     private String warmup = "60s";
 
     @Option(
+            names = "--sustained",
+            paramLabel = "<duration>",
+            description = "After the rounds of each workload, also run it on each store for this long without a"
+                    + " pause, so that merges and compactions count. Default: no such run.")
+    private String sustained = "0s";
+
+    @Option(
             names = "--keys",
             paramLabel = "<count>",
             description = "Number of keys from which requests choose at random. Default: ${DEFAULT-VALUE}.")
@@ -147,6 +157,7 @@ final class CompareCommand extends BaseCommand implements Runnable {
         }
         Duration measured = length("--window", window);
         Duration warm = length("--warmup", warmup);
+        Duration unbroken = length("--sustained", sustained);
         List<Choice> choices = EnumFlag.parseAll(spec, "--loads", loads, Choice.values());
         List<ServerRole> askedRoles = EnumFlag.parseAll(spec, "--roles", roles, ServerRole.values());
         Path directory = temporaryDirectory();
@@ -157,14 +168,14 @@ final class CompareCommand extends BaseCommand implements Runnable {
             print("etcd " + other.version() + "; medians of " + rounds + (rounds == 1 ? " round" : " rounds") + " of "
                     + window);
             for (ServerRole role : askedRoles) {
-                var ours = new Store(Protocol.PARLEY, () -> parley.address(role));
-                var theirs = new Store(Protocol.ETCD, () -> other.address(role));
+                var ours = new Store(Protocol.PARLEY, () -> parley.address(role), parley.processes());
+                var theirs = new Store(Protocol.ETCD, () -> other.address(role), other.processes());
                 if (role == askedRoles.getFirst() && choices.stream().anyMatch(CompareCommand::readsKeys)) {
                     prepare("writing " + keys + " keys", FILL, FILL_WITHIN, ours, theirs);
                 }
                 print("");
                 print("at the " + EnumFlag.name(role));
-                compareWithEtcd(choices, ours, theirs, warm, measured);
+                compareWithEtcd(choices, ours, theirs, warm, measured, unbroken);
                 if (choices.contains(Choice.ZOOKEEPER)) {
                     compareWithZooKeeper(ours, parley, role, measured);
                 }
@@ -180,7 +191,8 @@ final class CompareCommand extends BaseCommand implements Runnable {
         return choice == Choice.GET || choice == Choice.GRPC_GET || choice == Choice.ZOOKEEPER;
     }
 
-    private void compareWithEtcd(List<Choice> choices, Store ours, Store theirs, Duration warm, Duration measured) {
+    private void compareWithEtcd(
+            List<Choice> choices, Store ours, Store theirs, Duration warm, Duration measured, Duration unbroken) {
         print(Comparison.heading("parley", "etcd"));
         for (Choice choice : choices) {
             List<Load> lines = lines(choice);
@@ -197,6 +209,11 @@ final class CompareCommand extends BaseCommand implements Runnable {
             for (Load load : lines) {
                 print(Comparison.measure(load, rounds, ours.window(measured), theirs.window(measured))
                         .text());
+                if (unbroken.isPositive()) {
+                    print("sustained for " + sustained + ":");
+                    print(Comparison.measure(load, 1, ours.window(unbroken), theirs.window(unbroken))
+                            .text());
+                }
             }
         }
     }
@@ -216,12 +233,13 @@ final class CompareCommand extends BaseCommand implements Runnable {
         ZooKeeperLoad.run(theirs.with(Workload.FILL, FILL_CONNECTIONS, FILL_WITHIN), secret, System::nanoTime);
         print(Comparison.heading("parley", "zookeeper"));
         for (Workload workload : List.of(Workload.PUT, Workload.GET)) {
+            BenchPlan plan = theirs.with(workload, ZOOKEEPER_CONNECTIONS, measured);
             Comparison comparison = Comparison.measure(
-                    new Load(workload, ZOOKEEPER_CONNECTIONS),
-                    rounds,
-                    ours.window(measured),
-                    load -> ZooKeeperLoad.run(
-                            theirs.with(load.workload(), load.connections(), measured), secret, System::nanoTime));
+                    new Load(workload, ZOOKEEPER_CONNECTIONS), rounds, ours.window(measured), load -> {
+                        var meter = new ServerMeter(nodes.processes());
+                        BenchReport report = meter.during(() -> ZooKeeperLoad.run(plan, secret, System::nanoTime));
+                        return Window.of(report, meter.usage());
+                    });
             print(comparison.text());
         }
     }
@@ -265,28 +283,36 @@ final class CompareCommand extends BaseCommand implements Runnable {
     private final class Store {
         private final Protocol http;
         private final Supplier<InetSocketAddress> server;
+        private final List<ProcessHandle> processes;
         private long runs;
 
-        Store(Protocol http, Supplier<InetSocketAddress> server) {
+        Store(Protocol http, Supplier<InetSocketAddress> server, List<ProcessHandle> processes) {
             this.http = http;
             this.server = server;
+            this.processes = processes;
         }
 
-        Function<Load, BenchReport> window(Duration duration) {
+        Function<Load, Window> window(Duration duration) {
             return load -> {
                 QuietStores.await(duration);
-                return run(load, duration);
+                var meter = new ServerMeter(processes);
+                BenchReport report = run(load, duration, meter);
+                return Window.of(report, meter.usage());
             };
         }
 
+        void run(Load load, Duration duration) {
+            run(load, duration, new ServerMeter(List.of()));
+        }
+
         /** Both stores get the same keys in the same run, and other keys in the next one, which no cache then holds. */
-        BenchReport run(Load load, Duration duration) {
+        private BenchReport run(Load load, Duration duration, ServerMeter meter) {
             // Each store gets the fleet that its own clients would be.
             boolean byGrpc = load.byGrpc() || (load.workload() == Workload.FLEET && http == Protocol.ETCD);
             BenchPlan plan = plan(byGrpc ? Protocol.GRPC : http, server.get())
                     .with(load.workload(), load.connections(), duration)
                     .withKeys(load.workload() == Workload.KUBERNETES ? Workload.KUBERNETES_PODS : keys);
-            return Bench.run(plan, ++runs, System::nanoTime);
+            return Bench.run(plan, ++runs, System::nanoTime, meter);
         }
     }
 

@@ -133,6 +133,10 @@ public final class LocalEtcd implements AutoCloseable {
         });
     }
 
+    List<ProcessHandle> processes() {
+        return members.stream().map(Process::toHandle).toList();
+    }
+
     String version() {
         return status(address()).path("version").asText();
     }

@@ -67,6 +67,10 @@ final class LocalNodes implements AutoCloseable {
                         + " are free, or choose another --port");
     }
 
+    List<ProcessHandle> processes() {
+        return nodes.stream().map(NodeProcess::handle).toList();
+    }
+
     /** The HTTP address of a node whose ZooKeeper server has the role at this moment. */
     InetSocketAddress address(ServerRole role) {
         return loopback(node(role).http());

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.bench;
 
+import dev.parley.http.cli.bench.load.ServerMeter;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -24,9 +25,6 @@ final class QuietStores {
     }
 
     private static Duration used() {
-        return ProcessHandle.current()
-                .descendants()
-                .flatMap(store -> store.info().totalCpuDuration().stream())
-                .reduce(Duration.ZERO, Duration::plus);
+        return ServerMeter.processorTime(ProcessHandle.current().descendants().toList());
     }
 }

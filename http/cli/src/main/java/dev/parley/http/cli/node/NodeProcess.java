@@ -60,6 +60,10 @@ public final class NodeProcess {
         return name;
     }
 
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     long pid() {
         return process.pid();
     }

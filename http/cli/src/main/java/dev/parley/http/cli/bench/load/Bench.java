@@ -18,11 +18,16 @@ public final class Bench {
 
     /** @param nanos monotonic */
     public static BenchReport run(BenchPlan plan, long seed, LongSupplier nanos) {
+        return run(plan, seed, nanos, new ServerMeter(List.of()));
+    }
+
+    /** @param meter runs during the plan's warm-up and duration */
+    public static BenchReport run(BenchPlan plan, long seed, LongSupplier nanos, ServerMeter meter) {
         return switch (plan.workload()) {
-            case EVENTS -> EventLoad.run(plan, seed, nanos);
-            case KUBERNETES -> KubernetesLoad.run(plan, seed, nanos);
-            case FLEET -> FleetLoad.run(plan, nanos);
-            default -> runRequests(plan, seed, nanos);
+            case EVENTS -> meter.during(() -> EventLoad.run(plan, seed, nanos));
+            case KUBERNETES -> KubernetesLoad.run(plan, seed, nanos, meter);
+            case FLEET -> FleetLoad.run(plan, nanos, meter);
+            default -> meter.during(() -> runRequests(plan, seed, nanos));
         };
     }
 

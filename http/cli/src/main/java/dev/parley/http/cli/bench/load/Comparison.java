@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -52,8 +53,10 @@ public record Comparison(Load load, List<Round> rounds) {
             double p50Millis,
             double p99Millis,
             Map<String, Double> p50MillisByKind,
-            Map<String, Long> failures) {
-        static Window of(BenchReport report) {
+            Map<String, Long> failures,
+            double processorMicrosPerOperation,
+            OptionalLong privateBytes) {
+        public static Window of(BenchReport report, ServerMeter.Usage usage) {
             if (report.operations() == 0) {
                 throw new IllegalStateException("no request succeeded: " + report.failures());
             }
@@ -66,7 +69,9 @@ public record Comparison(Load load, List<Round> rounds) {
                     report.percentileMillis(50),
                     report.percentileMillis(99),
                     kinds,
-                    report.failures());
+                    report.failures(),
+                    usage.processorTime().toNanos() / 1000.0 / report.operations(),
+                    usage.privateBytes());
         }
     }
 
@@ -84,16 +89,16 @@ public record Comparison(Load load, List<Round> rounds) {
      * @param theirs runs one on the second store
      */
     public static Comparison measure(
-            Load load, int rounds, Function<Load, BenchReport> ours, Function<Load, BenchReport> theirs) {
+            Load load, int rounds, Function<Load, Window> ours, Function<Load, Window> theirs) {
         List<Round> measured = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
             // Each begins every other round: what one leaves to be done in the background slows the next.
             if (round % 2 == 0) {
-                Window first = Window.of(ours.apply(load));
-                measured.add(new Round(first, Window.of(theirs.apply(load))));
+                Window first = ours.apply(load);
+                measured.add(new Round(first, theirs.apply(load)));
             } else {
-                Window first = Window.of(theirs.apply(load));
-                measured.add(new Round(Window.of(ours.apply(load)), first));
+                Window first = theirs.apply(load);
+                measured.add(new Round(ours.apply(load), first));
             }
         }
         return new Comparison(load, measured);
@@ -123,7 +128,7 @@ public record Comparison(Load load, List<Round> rounds) {
         List<Double> ratios = sorted(Round::ratio);
         return String.format(
                 Locale.ROOT,
-                "%-25s %8.0f/s %8.0f/s %7.2f  %.2f to %-6.2f %-16s %s%s%s%s",
+                "%-25s %8.0f/s %8.0f/s %7.2f  %.2f to %-6.2f %-16s %s%s%s%s%s",
                 load.text(),
                 median(round -> round.ours().rate()),
                 median(round -> round.theirs().rate()),
@@ -132,6 +137,7 @@ public record Comparison(Load load, List<Round> rounds) {
                 ratios.getLast(),
                 medians("%.1f, %.1f", Window::p99Millis),
                 medians("%.2f, %.2f", Window::p50Millis),
+                usage(),
                 kinds(),
                 failures("first", Round::ours),
                 failures("second", Round::theirs));
@@ -140,6 +146,24 @@ public record Comparison(Load load, List<Round> rounds) {
     private String medians(String format, Function<Window, Double> figure) {
         return String.format(
                 Locale.ROOT, format, median(figure.compose(Round::ours)), median(figure.compose(Round::theirs)));
+    }
+
+    /** A line with the median processor time, and with the most memory that any server had at the end of a round. */
+    private String usage() {
+        return String.format(
+                Locale.ROOT,
+                "%n  processor time per operation in µs: %s; private memory per server in MB: %s, %s",
+                medians("%.1f, %.1f", Window::processorMicrosPerOperation),
+                megabytes(Round::ours),
+                megabytes(Round::theirs));
+    }
+
+    private String megabytes(Function<Round, Window> window) {
+        OptionalLong most = rounds.stream()
+                .map(window)
+                .flatMapToLong(each -> each.privateBytes().stream())
+                .max();
+        return most.isPresent() ? Long.toString(Math.round(most.getAsLong() / 1e6)) : "unknown";
     }
 
     /** A line for each kind of operation that the load times separately. */

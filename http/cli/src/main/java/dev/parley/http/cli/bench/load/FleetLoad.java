@@ -44,24 +44,25 @@ final class FleetLoad {
         this.fleet = fleet;
     }
 
-    static BenchReport run(BenchPlan plan, LongSupplier nanos) {
+    static BenchReport run(BenchPlan plan, LongSupplier nanos, ServerMeter meter) {
         var progress = new FleetProgress(nanos);
         try (Fleet fleet = plan.protocol() == BenchPlan.Protocol.PARLEY
                 ? new PollingFleet(plan, progress)
                 : new WatchingFleet(plan, progress)) {
-            return new FleetLoad(plan, nanos, progress, fleet).measure();
+            return new FleetLoad(plan, nanos, progress, fleet).measure(meter);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
     }
 
-    private BenchReport measure() throws IOException {
+    private BenchReport measure(ServerMeter meter) throws IOException {
         fleet.prepare(expectNewVersion());
         for (int client = 0; client < plan.connections(); client++) {
             awaitClients(client - Fleet.CONNECTING_MAX);
             fleet.addClient();
         }
         awaitClients(plan.connections());
+        meter.start();
         for (long end = nanos.getAsLong() + plan.warmup().toNanos(); nanos.getAsLong() < end; ) {
             change();
         }
@@ -74,6 +75,7 @@ final class FleetLoad {
             busyNanos += progress.nanosUntilLast();
             record(Kind.CHANGE, progress.nanosUntilLast());
         } while (nanos.getAsLong() < end);
+        meter.stop();
         if (fleet instanceof PollingFleet polling) {
             rejectRollout(polling);
         }

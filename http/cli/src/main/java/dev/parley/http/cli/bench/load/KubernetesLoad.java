@@ -97,11 +97,13 @@ final class KubernetesLoad {
         compactionInterval = Math.max(INTERVAL_MIN, plan.keys());
     }
 
-    static BenchReport run(BenchPlan plan, long seed, LongSupplier nanos) {
+    static BenchReport run(BenchPlan plan, long seed, LongSupplier nanos, ServerMeter meter) {
         try (var client = new GrpcClient()) {
             var load = new KubernetesLoad(plan, seed, nanos, client);
             load.prepare();
+            meter.start();
             load.measure();
+            meter.stop();
             return Bench.report(plan, List.of(load.tally), 0).with(load.latencyByKind);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);

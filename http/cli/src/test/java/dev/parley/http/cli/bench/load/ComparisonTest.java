@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.cli.bench.load.BenchPlan.Protocol;
 import dev.parley.http.cli.bench.load.BenchPlan.Workload;
 import dev.parley.http.cli.bench.load.Comparison.Load;
+import dev.parley.http.cli.bench.load.Comparison.Window;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -21,11 +23,13 @@ final class ComparisonTest {
 
     private final List<String> turns = new ArrayList<>();
 
-    private Function<Load, BenchReport> store(String name, Integer... operations) {
+    private Function<Load, Window> store(String name, Integer... operations) {
         Iterator<Integer> next = List.of(operations).iterator();
         return load -> {
             turns.add(name);
-            return report(load, next.next());
+            int count = next.next();
+            var usage = new ServerMeter.Usage(Duration.ofMillis(30), OptionalLong.of(count * 1_000_000L));
+            return Window.of(report(load, count), usage);
         };
     }
 
@@ -44,6 +48,15 @@ final class ComparisonTest {
         assertTrue(comparison.text().startsWith("put, 64 connections "), comparison.text());
         assertTrue(comparison.text().contains("300/s      200/s    1.50  1.00 to 3.00"), comparison.text());
         assertTrue(comparison.text().endsWith("failures of the second store: {503=3}"), comparison.text());
+    }
+
+    @Test
+    void itShowsTheMedianProcessorTimeAndTheMostMemory() {
+        var comparison = Comparison.measure(LOAD, 3, store("ours", 900, 100, 300), store("theirs", 300, 100, 200));
+
+        assertEquals(
+                "  processor time per operation in µs: 100.0, 150.0; private memory per server in MB: 900, 300",
+                comparison.text().lines().toList().get(1));
     }
 
     @Test
