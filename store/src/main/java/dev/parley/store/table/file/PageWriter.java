@@ -17,9 +17,6 @@ final class PageWriter {
     private static final int FOLLOWING_PAGES_OFFSET = 24;
     private static final int PAGE_BYTES_OFFSET = 32;
 
-    /** The disk gets a large table in parts of 8 MiB. All at once would hold up the log, which every write waits for. */
-    private static final int PAGES_PER_SYNC = 128;
-
     private final Disk.Output out;
     private final Runnable afterPage;
     private final Nodes keys = new Nodes(1);
@@ -85,9 +82,7 @@ final class PageWriter {
         if (pages > 0) {
             write(pages, page);
         }
-        if (++pages % PAGES_PER_SYNC == 0) {
-            out.sync();
-        }
+        pages++;
         afterPage.run();
     }
 
