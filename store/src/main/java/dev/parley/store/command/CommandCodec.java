@@ -17,6 +17,7 @@ import dev.parley.store.data.LedgerEntry;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -47,10 +48,20 @@ public final class CommandCodec {
         return switch (command) {
             case Put put -> put.key().bytes().size() + put.value().size() + 64;
             case Transaction transaction -> 1_024;
-            case EtcdTransaction transaction -> 1_024;
+            case EtcdTransaction transaction -> valueBytes(transaction.success()) + 1_024;
             case LedgerCommand.AppendEntry append -> append.value().size() + 1_024;
             default -> 128;
         };
+    }
+
+    private static int valueBytes(List<EtcdTransaction.Request> requests) {
+        int bytes = 0;
+        for (EtcdTransaction.Request request : requests) {
+            if (request instanceof EtcdTransaction.Request.Put put) {
+                bytes += put.value().map(Bytes::size).orElse(0);
+            }
+        }
+        return bytes;
     }
 
     public static void write(BinaryWriter out, Command command) {

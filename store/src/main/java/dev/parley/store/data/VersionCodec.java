@@ -19,24 +19,52 @@ public final class VersionCodec {
 
     private static final Bytes ENCODED_TOMBSTONE = Bytes.wrap(new byte[] {TOMBSTONE});
 
-    /** With a content type that has a code, so that most versions need no second buffer. */
-    private static final int HEAD_BYTES = 26;
+    /** What precedes the value if the content type has a code, as most have. */
+    public static final int HEAD_BYTES = 26;
 
     private VersionCodec() {}
 
     public static Bytes encode(Version version) {
         return switch (version) {
             case Version.Live live ->
-                new BinaryWriter(HEAD_BYTES + live.value().size())
-                        .u8(LIVE)
-                        .i64(live.createRevision())
-                        .i64(live.version())
-                        .i64(live.lease())
-                        .contentType(live.contentType())
+                writeHead(new BinaryWriter(HEAD_BYTES + live.value().size()), live)
                         .raw(live.value().unsafeArray())
                         .toBytes();
             case Version.Tombstone gone -> ENCODED_TOMBSTONE;
         };
+    }
+
+    /** The encoded version without its value, for a caller that copies the value to its place itself. */
+    public static Bytes encodeHead(Version version) {
+        return version instanceof Version.Live live
+                ? writeHead(new BinaryWriter(HEAD_BYTES), live).toBytes()
+                : ENCODED_TOMBSTONE;
+    }
+
+    private static BinaryWriter writeHead(BinaryWriter out, Version.Live live) {
+        return out.u8(LIVE)
+                .i64(live.createRevision())
+                .i64(live.version())
+                .i64(live.lease())
+                .contentType(live.contentType());
+    }
+
+    /**
+     * Decodes a version from two parts. Usually {@code rest} is the value, and then it is not copied.
+     *
+     * @param head the first {@link #HEAD_BYTES} bytes
+     * @throws Malformed when the parts are not an encoded version
+     */
+    public static Version decode(long modRevision, Bytes head, Bytes rest) {
+        if (head.at(HEAD_BYTES - 1) != ContentTypes.SPELLED_OUT
+                && decode(modRevision, head) instanceof Version.Live live) {
+            return new Version.Live(
+                    live.createRevision(), modRevision, live.version(), live.lease(), live.contentType(), rest);
+        }
+        BinaryWriter whole = new BinaryWriter(head.size() + rest.size());
+        return decode(
+                modRevision,
+                whole.raw(head.unsafeArray()).raw(rest.unsafeArray()).toBytes());
     }
 
     /** @throws Malformed when these bytes are not an encoded version */

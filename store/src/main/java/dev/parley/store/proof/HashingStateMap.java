@@ -246,8 +246,14 @@ public final class HashingStateMap implements StateMap, ReadThrough {
 
     @Override
     public Optional<Version> at(Keyspace keyspace, Key key, long atRevision) {
-        Optional<Version> found = map.at(keyspace, key, atRevision);
-        if (atRevision == revision) {
+        if (atRevision != revision) {
+            return map.at(keyspace, key, atRevision);
+        }
+        // A guarded write reads its key twice: to compare it, and to replace it.
+        Change known = first;
+        Optional<Version> found = known != null && isOf(known, keyspace, key) ? ofFirst.former : null;
+        if (found == null) {
+            found = map.at(keyspace, key, revision);
             keep(keyspace, key, found);
         }
         return found;

@@ -105,16 +105,18 @@ final class MemVersions {
         for (int bit = number; bit != 0 && (bit & 1) == 0; bit >>= 1) {
             earlier = link(earlier, EARLIER);
         }
-        byte[] encoded = VersionCodec.encode(version).unsafeArray();
-        int position = arena.reserve(HEAD_BYTES + encoded.length);
+        byte[] head = VersionCodec.encodeHead(version).unsafeArray();
+        byte[] value = (version instanceof Version.Live live ? live.value() : Bytes.EMPTY).unsafeArray();
+        int position = arena.reserve(HEAD_BYTES + head.length + value.length);
         byte[] chunk = arena.chunk(position);
         int at = Arena.offset(position);
         LONG.set(chunk, at, version.modRevision());
         INT.set(chunk, at + BEFORE, before);
         INT.set(chunk, at + EARLIER, earlier);
         INT.set(chunk, at + NUMBER, number);
-        INT.set(chunk, at + LENGTH, encoded.length);
-        System.arraycopy(encoded, 0, chunk, at + HEAD_BYTES, encoded.length);
+        INT.set(chunk, at + LENGTH, head.length + value.length);
+        System.arraycopy(head, 0, chunk, at + HEAD_BYTES, head.length);
+        System.arraycopy(value, 0, chunk, at + HEAD_BYTES + head.length, value.length);
         return position;
     }
 

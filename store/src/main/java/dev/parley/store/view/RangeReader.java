@@ -113,10 +113,11 @@ public final class RangeReader implements MapView.Visitor {
         if (read.revision() > newest) {
             return Optional.of(new Outcome.RevisionAhead(newest));
         }
+        if (read.revision() == 0) {
+            return Optional.empty();
+        }
         long compacted = ClusterState.compactionRevision(view);
-        return read.revision() != 0 && read.revision() < compacted
-                ? Optional.of(new Outcome.RevisionGone(compacted))
-                : Optional.empty();
+        return read.revision() < compacted ? Optional.of(new Outcome.RevisionGone(compacted)) : Optional.empty();
     }
 
     private static Comparator<Item> orderOf(RangeRead read) {

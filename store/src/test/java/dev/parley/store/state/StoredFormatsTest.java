@@ -145,6 +145,19 @@ final class StoredFormatsTest {
     }
 
     @Test
+    void aVersionInTwoPartsIsTheSameAsTheWholeOne() {
+        for (String type : List.of("application/json", "a/ü")) {
+            var version = new Version.Live(3, 9, 2, 7, type, Bytes.utf8("a value"));
+            byte[] whole = VersionCodec.encode(version).toArray();
+            Bytes head = Bytes.copyOf(whole, 0, VersionCodec.HEAD_BYTES);
+            Bytes rest = Bytes.copyOf(whole, head.size(), whole.length - head.size());
+
+            assertEquals(version, VersionCodec.decode(9, head, rest));
+            assertEquals(hex(Bytes.wrap(whole)), hex(VersionCodec.encodeHead(version)) + hex(version.value()));
+        }
+    }
+
+    @Test
     void versionsReadBackAsTheyWereWritten() {
         for (Version version :
                 List.of(LIVE, new Version.Tombstone(9), new Version.Live(9, 9, 1, 0, "a/ü", Bytes.EMPTY))) {

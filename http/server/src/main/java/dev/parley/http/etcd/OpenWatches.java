@@ -344,7 +344,7 @@ final class OpenWatches {
         Step.Changed changed = watch.found.orElseThrow();
         watch.found = Optional.empty();
         watch.sentNanos = nanos.getAsLong();
-        SharedEvents.Made made = shared.of(view, watch.cursor.watch(), changed, watch.wantsPrevious, heap);
+        SharedEvents.Made made = shared.of(view, changed, watch.wantsPrevious, heap);
         gatheredBytes += made.takenBytes();
         return messages.events(watch.id, changed.revision(), made.events(), watch.wantsFragments);
     }

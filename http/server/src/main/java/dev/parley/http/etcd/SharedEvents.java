@@ -16,7 +16,7 @@ import dev.parley.store.watch.WatchCursor.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the events of watches. Those who watch the same range get the same events, which are read and made once. Any thread. */
+/** Makes the events of watches. Watches that want the same keys of a revision share events, which are read and made once. Any thread. */
 final class SharedEvents {
     /** What was made last, of which watches that are not far behind want more. */
     private static final long BYTES_MAX = (int) MemoryBudget.SHARED_WATCH_EVENTS.bytes();
@@ -24,7 +24,7 @@ final class SharedEvents {
     private final Cache<Wanted, List<Event>> recent = CacheBuilder.newBuilder()
             .maximumWeight(BYTES_MAX)
             .weigher((Wanted wanted, List<Event> events) -> events.stream()
-                    .mapToInt(event -> 100 + event.getSerializedSize())
+                    .mapToInt(event -> 150 + event.getKv().getKey().size() + event.getSerializedSize())
                     .sum())
             .build();
 
@@ -34,7 +34,7 @@ final class SharedEvents {
     /** @param takenBytes of the part of the heap, to be released when the events are sent */
     record Made(List<Event> events, long takenBytes) {}
 
-    private record Wanted(Watch watch, boolean previous, long revision) {}
+    private record Wanted(Step.Changed changed, boolean previous) {}
 
     /**
      * What deleted much has far larger events than what a client can write, so their memory is counted while they are made. Previous values
@@ -43,8 +43,8 @@ final class SharedEvents {
      * @param withPrevious whether they say what the keys were before
      * @throws dev.parley.http.message.Problem when other requests hold too much
      */
-    Made of(StateView view, Watch watch, Step.Changed changed, boolean withPrevious, HeapShare.Part heap) {
-        Wanted wanted = new Wanted(watch, withPrevious, changed.revision());
+    Made of(StateView view, Step.Changed changed, boolean withPrevious, HeapShare.Part heap) {
+        Wanted wanted = new Wanted(changed, withPrevious);
         List<Event> known = recent.getIfPresent(wanted);
         if (known != null) {
             return new Made(known, 0);
@@ -58,7 +58,7 @@ final class SharedEvents {
             if (bytes > BYTES_MAX) {
                 if (withPrevious && !heap.fits(BYTES_PER_BYTE * bytes)) {
                     heap.release(taken);
-                    return of(view, watch, changed, false, heap);
+                    return of(view, changed, false, heap);
                 }
                 heap.require(bytes - BYTES_MAX - taken);
                 taken = bytes - BYTES_MAX;

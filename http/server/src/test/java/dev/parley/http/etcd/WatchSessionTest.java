@@ -2,6 +2,7 @@ package dev.parley.http.etcd;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import com.google.protobuf.Message;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.settings.EtcdCompatibility;
 import dev.parley.http.etcd.message.Empty;
+import dev.parley.http.etcd.message.Event;
 import dev.parley.http.etcd.message.WatchCreateRequest;
 import dev.parley.http.etcd.message.WatchRequest;
 import dev.parley.http.etcd.message.WatchResponse;
@@ -26,6 +28,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -154,6 +157,36 @@ class WatchSessionTest {
                         .setKey(ByteString.copyFromUtf8(key))
                         .setStartRevision(from))
                 .build());
+    }
+
+    @Test
+    void watchesOfOneRevisionShareEventsOnlyIfTheyWantTheSame() throws Exception {
+        put("a", 1);
+        put("b", 1);
+        long deleted = submit(new Command.DeleteRange(KeyRange.ALL, false));
+        taken.release(1_000);
+        var onlyA = WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setStartRevision(deleted)
+                .build();
+
+        List<Event> first = firstEvents(onlyA);
+        List<Event> ofWiderRange = firstEvents(
+                onlyA.toBuilder().setRangeEnd(ByteString.copyFromUtf8("b")).build());
+        List<Event> ofBothKeys = firstEvents(
+                onlyA.toBuilder().setRangeEnd(ByteString.copyFromUtf8("c")).build());
+        List<Event> withPrevious = firstEvents(onlyA.toBuilder().setPrevKv(true).build());
+
+        assertEquals(1, first.size());
+        assertSame(first.getFirst(), ofWiderRange.getFirst());
+        assertEquals(2, ofBothKeys.size());
+        assertTrue(withPrevious.getFirst().hasPrevKv() && !first.getFirst().hasPrevKv());
+    }
+
+    private List<Event> firstEvents(WatchCreateRequest request) throws Exception {
+        session.take(WatchRequest.newBuilder().setCreateRequest(request).build());
+        assertTrue(next().getCreated());
+        return next().getEventsList();
     }
 
     @Test

@@ -216,19 +216,37 @@ public final class Table implements Layer {
         if (stored.kind() != StoredValue.SPILLED) {
             return stored.inlineContent();
         }
-        byte[] content = values.orElseThrow(() -> new StoreFailure(info.file() + " has no value file"))
-                .copy(stored.spilledOffset(), stored.spilledLength());
-        CRC32C crc = new CRC32C();
-        crc.update(content);
-        if ((int) crc.getValue() != stored.spilledCrc()) {
-            throw new StoreFailure(
-                    info.valuesFile() + ": the value at offset " + stored.spilledOffset() + " is damaged");
-        }
+        byte[] content = valueFile(info, values).copy(stored.spilledOffset(), stored.spilledLength());
+        verify(info, stored, content);
         return content;
     }
 
+    private static MappedFile valueFile(TableInfo info, Optional<MappedFile> values) {
+        return values.orElseThrow(() -> new StoreFailure(info.file() + " has no value file"));
+    }
+
+    private static void verify(TableInfo info, StoredValue spilled, byte[]... parts) {
+        CRC32C crc = new CRC32C();
+        for (byte[] part : parts) {
+            crc.update(part);
+        }
+        if ((int) crc.getValue() != spilled.spilledCrc()) {
+            throw new StoreFailure(
+                    info.valuesFile() + ": the value at offset " + spilled.spilledOffset() + " is damaged");
+        }
+    }
+
     private Version decodeVersion(byte[] key, StoredValue stored) {
-        return VersionCodec.decode(EncodedKeys.revisionOf(key), Bytes.wrap(content(stored)));
+        long revision = EncodedKeys.revisionOf(key);
+        if (stored.kind() != StoredValue.SPILLED) {
+            return VersionCodec.decode(revision, Bytes.wrap(stored.inlineContent()));
+        }
+        // Reading the head separately saves a second copy of a large value.
+        MappedFile spilled = valueFile(info, values);
+        byte[] head = spilled.copy(stored.spilledOffset(), VersionCodec.HEAD_BYTES);
+        byte[] rest = spilled.copy(stored.spilledOffset() + head.length, stored.spilledLength() - head.length);
+        verify(info, stored, head, rest);
+        return VersionCodec.decode(revision, Bytes.wrap(head), Bytes.wrap(rest));
     }
 
     private CellState decodeCell(StoredValue stored) {
