@@ -17,9 +17,16 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
 
     private static final int EVENTS_PER_SECOND_MAX = 100_000;
 
+    /**
+     * A request that arrives in one read begins without a thread of its own. Jetty's 8 KiB split half of Kubernetes' objects. A larger
+     * buffer would be faster still, but in a burst of new watches, every connection may hold one outside the heap.
+     */
+    private static final int READ_BYTES = 16 << 10;
+
     /** @param protocol {@code h2c} for those that just begin with it, {@code h2} for those that negotiate it with TLS */
     GrpcConnections(HttpConfiguration config, String protocol) {
         super(withoutDate(config), protocol);
+        setInputBufferSize(READ_BYTES);
         setMaxConcurrentStreams(STREAMS_MAX);
         setRateControlFactory(new WindowRateControl.Factory(EVENTS_PER_SECOND_MAX));
         setFlowControlStrategyFactory(SendWindows::new);
