@@ -176,6 +176,7 @@ class DurableSnapLog extends FileTxnSnapLog implements Closeable {
                 disk.force(unfinished);
                 Files.move(unfinished, snapshot, StandardCopyOption.ATOMIC_MOVE);
                 disk.forceDirectory(directory);
+                SnapshotPurger.purge(directory);
                 return snapshot.toFile();
             } catch (IOException failure) {
                 onFailure.accept(failure);

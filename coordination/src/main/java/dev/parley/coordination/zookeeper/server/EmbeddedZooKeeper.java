@@ -36,7 +36,6 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final LocalDisk disk;
     private final MembershipStore memberships;
     private final Consumer<String> onFault;
-    private final SnapshotPurger housekeeping;
     private final IntConsumer exitListener = this::exitRequested;
     private final AtomicBoolean faultTold = new AtomicBoolean();
     private final AtomicBoolean diskFull = new AtomicBoolean();
@@ -58,7 +57,6 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
         this.onFault = onFault;
         this.server = startServer(config);
         this.config = config.clientPort() == 0 ? config.withClientPort(server.clientPort()) : config;
-        this.housekeeping = SnapshotPurger.start(config.dataDir());
         JvmSettings.onExitRequested(exitListener);
         started.countDown();
     }
@@ -415,7 +413,6 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            housekeeping.close();
             JvmSettings.forgetExitListener(exitListener);
             synchronized (this) {
                 server.close();

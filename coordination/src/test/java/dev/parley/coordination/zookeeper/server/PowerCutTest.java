@@ -118,14 +118,14 @@ final class PowerCutTest {
         };
         try (Server server = StandaloneServer.start(TestServers.single(root), storage, zxid -> {});
                 EnsembleConnection connection = TestConnections.open("127.0.0.1:" + server.clientPort())) {
-            write(connection, root);
+            write(connection);
         }
         for (Cut cut : cuts) {
             assertNothingIsLost(cut);
         }
     }
 
-    private void write(EnsembleConnection connection, Path root) throws Exception {
+    private void write(EnsembleConnection connection) throws Exception {
         ZooKeeper zooKeeper = connection.curator().getZookeeperClient().getZooKeeper();
         for (int node = 0; node < NODES; node++) {
             zooKeeper.create("/" + node, "0".getBytes(US_ASCII), connection.acl(), CreateMode.PERSISTENT);
@@ -145,9 +145,6 @@ final class PowerCutTest {
                         }
                     },
                     value);
-            if (value % 100 == 0) {
-                SnapshotPurger.purge(root.toFile());
-            }
         }
         assertTrue(inFlight.tryAcquire(IN_FLIGHT, 20, TimeUnit.SECONDS), "a write failed");
     }
