@@ -179,8 +179,7 @@ public final class ServingMember {
     void end() {
         tree.end();
         database.forgetWaiting();
-        if (isLeader()
-                && ZxidUtils.getCounterFromZxid(lastProposed.orElseThrow().getAsLong()) == COUNTER_MAX) {
+        if (isLeader() && ZxidUtils.getCounterFromZxid(zooKeeper.getZxid()) > COUNTER_MAX) {
             LOG.info("ZooKeeper has used up its transaction counter and holds a routine election to reset it");
         }
     }

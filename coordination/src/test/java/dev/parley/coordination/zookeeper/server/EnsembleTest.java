@@ -115,11 +115,7 @@ final class EnsembleTest {
                 .orElseThrow();
         ZooKeeperServer internals = internalsOf(leader);
         try (var log = new CapturedLog(ServingMember.class)) {
-            internals.setZxid((internals.getZxid() & ~0xFFFF_FFFFL) | (ServingMember.COUNTER_MAX - 1));
-            // Opening and closing a session are two transactions.
-            TestConnections.open(leader.connectString()).close();
-
-            await().until(() -> !log.lines().isEmpty());
+            internals.setZxid((internals.getZxid() & ~0xFFFF_FFFFL) | ServingMember.COUNTER_MAX);
             EmbeddedZooKeeperTest.write(leader, "after", 1);
             stopAll();
             assertEquals(

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * <p>A server that synchronizes applies transactions to a snapshot that already contains some of them, so its digests may differ until it
  * has caught up. A mismatch therefore counts only while the server serves.
  */
-final class DigestMismatches implements DigestWatcher {
-    private static final Logger LOG = LoggerFactory.getLogger(DigestMismatches.class);
+final class DigestMismatchCounter implements DigestWatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(DigestMismatchCounter.class);
 
     /** Once the data differs, every further transaction is a mismatch too. */
     static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
@@ -24,7 +24,7 @@ final class DigestMismatches implements DigestWatcher {
     private long count;
     private long warnedAtNanos;
 
-    DigestMismatches(BooleanSupplier serving, LongSupplier nanos) {
+    DigestMismatchCounter(BooleanSupplier serving, LongSupplier nanos) {
         this.serving = serving;
         this.nanos = nanos;
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-final class DigestMismatchesTest {
+final class DigestMismatchCounterTest {
     /** The consistency suite looks for this text. */
     private static final String WARNING = "WARN ZooKeeper digest mismatch while serving";
 
@@ -15,8 +15,8 @@ final class DigestMismatchesTest {
     void mismatchesCountOnlyWhileServingAndAreLoggedOncePerInterval() {
         var serving = new AtomicBoolean();
         var nanos = new AtomicLong();
-        var mismatches = new DigestMismatches(serving::get, nanos::get);
-        try (var log = new CapturedLog(DigestMismatches.class)) {
+        var mismatches = new DigestMismatchCounter(serving::get, nanos::get);
+        try (var log = new CapturedLog(DigestMismatchCounter.class)) {
             mismatches.process(1);
             assertEquals(0, mismatches.count());
 
@@ -25,7 +25,7 @@ final class DigestMismatchesTest {
             mismatches.process(3);
             assertEquals(Collections.nCopies(1, WARNING), log.lines());
 
-            nanos.set(DigestMismatches.WARNING_INTERVAL.toNanos());
+            nanos.set(DigestMismatchCounter.WARNING_INTERVAL.toNanos());
             mismatches.process(4);
             assertEquals(Collections.nCopies(2, WARNING), log.lines());
             assertEquals(3, mismatches.count());
