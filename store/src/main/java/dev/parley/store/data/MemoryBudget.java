@@ -41,7 +41,10 @@ public enum MemoryBudget {
     /** The active memtable and the one being flushed. */
     MEMTABLES(32, 48),
 
-    /** Key ranges that scans found empty, and the recently written keys that invalidate them; half each. */
+    /**
+     * Key ranges that scans found empty, the recently written keys that invalidate them, and the deleted ranges of the tables; a third each.
+     * Like the index of a table, the deleted ranges can always have one entry per page.
+     */
     EMPTY_RANGES(1, 6),
 
     /** The keys of recent changes, which new watches are compared with. */

@@ -1,6 +1,7 @@
 package dev.parley.store.table;
 
 import dev.parley.store.storage.StateStore.Position;
+import dev.parley.store.table.DeletionSweep.Swept;
 import dev.parley.store.table.FlushRun.Flushed;
 import dev.parley.store.table.file.Disk;
 import dev.parley.store.table.file.Table;
@@ -24,8 +25,15 @@ final class FlushScheduler {
     private final Consumer<Layers> replaceLayers;
     private final FlushSchedule schedule;
     private final AtomicBoolean requested = new AtomicBoolean();
-    private Optional<BackgroundTask<Flushed>> flushing = Optional.empty();
+    private Optional<BackgroundTask<Result>> flushing = Optional.empty();
+
+    /** The tables that the sweep of the running flush reads, even if a merge replaces them meanwhile. */
+    private List<Table> heldForSweep = List.of();
+
+    private boolean sweepUnfinished;
     private Position durable;
+
+    private record Result(Flushed flushed, Swept swept) {}
 
     /** @param replaceLayers publishes other layers that hold the same state */
     FlushScheduler(
@@ -69,15 +77,19 @@ final class FlushScheduler {
     /** Puts the table of a finished flush in the place of its memtable. @throws RuntimeException when the flush failed */
     void collectFinished() {
         if (flushing.isPresent() && flushing.get().isDone()) {
-            Flushed flushed = flushing.get().result();
+            Result result = flushing.get().result();
+            Flushed flushed = result.flushed();
             flushing = Optional.empty();
             Layers before = state.layers();
             List<Table> tables = new ArrayList<>();
             flushed.table().ifPresent(tables::add);
             tables.addAll(before.tables());
-            replaceLayers.accept(new Layers(before.active(), Optional.empty(), tables));
+            replaceLayers.accept(new Layers(
+                    before.active(), Optional.empty(), tables, result.swept().ranges()));
             flushed.discard();
+            releaseHeld();
             durable = flushed.position();
+            sweepUnfinished = result.swept().unfinished();
         }
     }
 
@@ -89,23 +101,39 @@ final class FlushScheduler {
         }
     }
 
+    /** An unfinished sweep continues with the next flush, so it asks for that flush early. */
     private boolean isRequested() {
-        return requested.getAndSet(false) && !state.position().equals(durable);
+        return (requested.getAndSet(false) || sweepUnfinished)
+                && !state.position().equals(durable);
     }
 
     private void start() {
         Layers before = state.layers();
         MemTable frozen = before.active();
         Position position = state.position();
-        replaceLayers.accept(new Layers(new MemTable(), Optional.of(frozen), before.tables()));
+        replaceLayers.accept(new Layers(new MemTable(), Optional.of(frozen), before.tables(), before.deleted()));
         schedule.frozen(position);
         FlushRun run = new FlushRun(disk, catalog, config.spillBytes(), frozen, position);
-        flushing = Optional.of(BackgroundTask.start(background, run::run));
+        List<Table> older = before.tables();
+        DeletedRanges deleted = before.deleted();
+        older.forEach(Table::retain);
+        heldForSweep = older;
+        flushing = Optional.of(BackgroundTask.start(background, () -> {
+            Flushed flushed = run.run();
+            return new Result(
+                    flushed, new DeletionSweep(flushed.table(), older, deleted, DeletionSweep.KEYS_MAX).run());
+        }));
+    }
+
+    private void releaseHeld() {
+        heldForSweep.forEach(Table::release);
+        heldForSweep = List.of();
     }
 
     /** Waits for a flush that has begun, and drops its result. */
     void close() {
-        flushing.ifPresent(task -> task.abandon(Flushed::discard));
+        flushing.ifPresent(task -> task.abandon(result -> result.flushed().discard()));
         flushing = Optional.empty();
+        releaseHeld();
     }
 }

@@ -12,6 +12,7 @@ import dev.parley.store.table.file.Layer;
 import dev.parley.store.table.file.Layer.CellState;
 import dev.parley.store.table.file.Layer.Probe;
 import dev.parley.store.table.file.Layer.VersionEntry;
+import dev.parley.store.table.file.Table;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +23,14 @@ final class LayeredMap implements MapView {
     private final List<Layer> layers;
     private final long revisionMax;
     private final EmptyRanges empty;
+    private final DeletedRanges deleted;
 
-    /** @param empty of the state that these layers hold */
-    LayeredMap(List<Layer> layers, long revisionMax, EmptyRanges empty) {
+    /**
+     * @param empty of the state that these layers hold
+     * @param deleted of the tables among the layers
+     */
+    LayeredMap(List<Layer> layers, long revisionMax, EmptyRanges empty, DeletedRanges deleted) {
+        this.deleted = deleted;
         this.layers = layers;
         this.revisionMax = revisionMax;
         this.empty = empty;
@@ -67,8 +73,17 @@ final class LayeredMap implements MapView {
         byte[] from = EncodedKeys.versionBound(keyspace, range.start());
         byte[] to = end(keyspace, range);
         if (Arrays.compareUnsigned(from, to) < 0) {
-            new VersionScan(layers, from, to, Math.min(revision, revisionMax), reverse, empty).run(visitor);
+            new VersionScan(layers, from, to, Math.min(revision, revisionMax), reverse, empty, deleted, memtables())
+                    .run(visitor);
         }
+    }
+
+    private int memtables() {
+        int count = 0;
+        while (count < layers.size() && !(layers.get(count) instanceof Table)) {
+            count++;
+        }
+        return count;
     }
 
     /** Where the keys behind the range begin, encoded. */

@@ -56,7 +56,7 @@ final class LayeredState implements StateMap, ReadThrough {
     }
 
     private static Published of(UUID store, Position position, List<Table> tables) {
-        Layers layers = new Layers(new MemTable(), Optional.empty(), tables);
+        Layers layers = new Layers(new MemTable(), Optional.empty(), tables, DeletedRanges.NONE);
         return new Published(
                 store,
                 position,
@@ -67,7 +67,11 @@ final class LayeredState implements StateMap, ReadThrough {
     }
 
     private static LayeredMap newest(Published state) {
-        return new LayeredMap(state.layers().all(), Long.MAX_VALUE, state.empty());
+        return new LayeredMap(
+                state.layers().all(),
+                Long.MAX_VALUE,
+                state.empty(),
+                state.layers().deleted());
     }
 
     // -- as apply sees it -------------------------------------------------------------------------------------------

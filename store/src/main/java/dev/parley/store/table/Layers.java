@@ -15,11 +15,13 @@ final class Layers {
     private final MemTable active;
     private final Optional<MemTable> frozen;
     private final List<Table> tables;
+    private final DeletedRanges deleted;
     private final List<Layer> all;
     private final AtomicInteger holders = new AtomicInteger(1);
 
     /** Held once, by the caller. */
-    Layers(MemTable active, Optional<MemTable> frozen, List<Table> tables) {
+    Layers(MemTable active, Optional<MemTable> frozen, List<Table> tables, DeletedRanges deleted) {
+        this.deleted = deleted;
         this.active = active;
         this.frozen = frozen;
         this.tables = List.copyOf(tables);
@@ -39,6 +41,10 @@ final class Layers {
 
     List<Table> tables() {
         return tables;
+    }
+
+    DeletedRanges deleted() {
+        return deleted;
     }
 
     List<Layer> all() {

@@ -19,22 +19,27 @@ record MergeEstimate(long keptBytes, long droppedBytes) {
         return droppedBytes > 0 && 2 * droppedBytes >= keptBytes;
     }
 
+    /** Whether a fifth of it goes. This confirms a sample's {@link #isWorthAMerge}, with room for the sample's error. */
+    boolean isNearlyWorthAMerge() {
+        return droppedBytes > 0 && 4 * droppedBytes >= keptBytes;
+    }
+
+    static long bytesOf(byte[] key, StoredValue stored) {
+        return key.length + stored.length() + (stored.kind() == StoredValue.SPILLED ? stored.spilledLength() : 0);
+    }
+
     private static final class Count implements MergeScan.Visitor {
         private long kept;
         private long dropped;
 
         @Override
         public void kept(byte[] key, StoredValue stored, Table table) {
-            kept += bytes(key, stored);
+            kept += bytesOf(key, stored);
         }
 
         @Override
         public void dropped(byte[] key, StoredValue stored) {
-            dropped += bytes(key, stored);
-        }
-
-        private static long bytes(byte[] key, StoredValue stored) {
-            return key.length + stored.length() + (stored.kind() == StoredValue.SPILLED ? stored.spilledLength() : 0);
+            dropped += bytesOf(key, stored);
         }
     }
 }

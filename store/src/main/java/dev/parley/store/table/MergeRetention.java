@@ -34,6 +34,11 @@ final class MergeRetention {
         this.olderMayHold = olderMayHold;
     }
 
+    /** The retention of a merge that includes the oldest table. */
+    static MergeRetention withOldest(long compactionRevision) {
+        return new MergeRetention(compactionRevision, true, hash -> false);
+    }
+
     boolean keepsVersion(byte[] version, boolean tombstone) {
         if (key.length == 0 || !EncodedKeys.sameKey(version, key)) {
             key = version;

@@ -89,6 +89,7 @@ final class MergeScheduler {
 
     /** The same for a merge of the reclaimer. */
     void collectReclaimed(long nowNanos) {
+        reclaimer.collectSampled();
         reclaimer.collectFinished(nowNanos).ifPresent(this::replaceMerged);
         reclaimer.releaseTables();
     }
@@ -99,7 +100,7 @@ final class MergeScheduler {
         int at = tables.indexOf(merged.tables().getFirst());
         tables.subList(at, at + merged.tables().size()).clear();
         merged.merged().ifPresent(table -> tables.add(at, table));
-        replaceLayers.accept(new Layers(before.active(), before.frozen(), tables));
+        replaceLayers.accept(new Layers(before.active(), before.frozen(), tables, before.deleted()));
         merged.discard();
     }
 

@@ -10,15 +10,19 @@ import dev.parley.store.view.ClusterState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * Reclaims the disk space that a compaction freed: it scans the tables that hold compacted history and, when enough of it
- * can go, merges them into one. Ordinary merges drop history too, but may never come to a large table; they leave these
- * tables alone meanwhile. All nodes have to do this at the same time, so they take turns. Confined to the owner thread.
+ * Reclaims the disk space that compactions have freed, by merging the tables that hold compacted history into one. Ordinary merges drop
+ * history too, but may never come to a large table; they leave these tables alone meanwhile. Confined to the owner thread.
+ *
+ * <p>Automatic compactions are frequent and usually free very little, so each of them only costs an estimate from a {@link GarbageSampler}.
+ * The tables are scanned and merged only once a third of them can go, which keeps the work proportional to what is reclaimed. The scan
+ * measures exactly how much free space the merge needs. All nodes reach that point at the same time, so they take turns.
  *
  * <p>A compaction counts only once it is itself in the tables. A crash would undo one that was still in memory, and reads
  * below its revision would then find what a merge has left of their history.
@@ -43,7 +47,20 @@ final class Reclaimer {
     private Permit permit = Permit.FREE;
     private Optional<BackgroundTask<Optional<Merged>>> task = Optional.empty();
     private List<Table> tables = List.of();
-    private long doneUpTo;
+    private final GarbageSampler sampler = new GarbageSampler();
+    private Optional<BackgroundTask<Optional<MergeEstimate>>> sampling = Optional.empty();
+    private List<Table> heldForSampling = List.of();
+    private long sampledUpTo;
+
+    /** The sampled estimate that calls for a merge, until the merge starts. */
+    private Optional<MergeEstimate> due = Optional.empty();
+
+    /**
+     * If the last merge did not fit on the disk, how much more it needed than the sample had predicted. Without this correction, a nearly
+     * full disk would cause a futile scan after each compaction. Only the background tasks use it, and they never overlap.
+     */
+    private OptionalLong keptBeyondSample = OptionalLong.empty();
+
     private long startedNanos;
     private boolean pausing;
     private long pauseUntilNanos;
@@ -72,7 +89,7 @@ final class Reclaimer {
     /** The compaction revision that would still be known after a crash. @param all newest first */
     static long durableCompaction(List<Table> all) {
         return ClusterState.compactionRevision(
-                new LayeredMap(List.copyOf(all), Long.MAX_VALUE, new EmptyRanges(Long.MAX_VALUE)));
+                new LayeredMap(List.copyOf(all), Long.MAX_VALUE, new EmptyRanges(Long.MAX_VALUE), DeletedRanges.NONE));
     }
 
     /** Those of all tables, newest first, that it does not work on; they are the newest. */
@@ -82,25 +99,37 @@ final class Reclaimer {
 
     /** @param all newest first; none of them is being merged */
     void startIfDue(List<Table> all, long compactionRevision, long nowNanos) {
-        if (task.isPresent() || compactionRevision <= doneUpTo || pausing && nowNanos < pauseUntilNanos) {
+        if (task.isPresent() || sampling.isPresent() || pausing && nowNanos < pauseUntilNanos) {
             return;
         }
-        int first = firstBelow(all, compactionRevision);
-        if (first == all.size()) {
-            doneUpTo = compactionRevision;
-            return;
+        if (due.isPresent()) {
+            MergeEstimate sampled = due.get();
+            requestPermit().ifPresent(granted -> startMerge(all, compactionRevision, sampled, granted, nowNanos));
+        } else if (compactionRevision > sampledUpTo) {
+            sampledUpTo = compactionRevision;
+            List<Table> chosen = holdCompacted(all, compactionRevision);
+            heldForSampling = chosen;
+            if (!chosen.isEmpty()) {
+                sampling = Optional.of(BackgroundTask.start(background, () -> sample(chosen, compactionRevision)));
+            }
         }
-        Optional<Permit> granted = requestPermit();
-        if (granted.isEmpty()) {
-            return;
-        }
-        permit = granted.get();
-        doneUpTo = compactionRevision;
-        tables = List.copyOf(all.subList(first, all.size()));
+    }
+
+    private void startMerge(
+            List<Table> all, long compactionRevision, MergeEstimate sampled, Permit granted, long nowNanos) {
+        due = Optional.empty();
+        permit = granted;
         startedNanos = nowNanos;
-        List<Table> chosen = tables;
+        List<Table> chosen = holdCompacted(all, compactionRevision);
+        tables = chosen;
+        task = Optional.of(BackgroundTask.start(background, () -> run(chosen, compactionRevision, sampled, granted)));
+    }
+
+    /** Retains the newest table with compacted history, and all older ones. */
+    private static List<Table> holdCompacted(List<Table> all, long compactionRevision) {
+        List<Table> chosen = List.copyOf(all.subList(firstBelow(all, compactionRevision), all.size()));
         chosen.forEach(Table::retain);
-        task = Optional.of(BackgroundTask.start(background, () -> run(chosen, compactionRevision, granted.get())));
+        return chosen;
     }
 
     /** @return empty while it waits for the permit, or when the wait was in vain; the next call then asks again */
@@ -122,25 +151,48 @@ final class Reclaimer {
         return all.size();
     }
 
-    private Optional<Merged> run(List<Table> chosen, long compactionRevision, Permit held) {
-        MergeEstimate estimate;
+    /** @return empty unless a merge is worthwhile and may fit on the disk */
+    private Optional<MergeEstimate> sample(List<Table> chosen, long compactionRevision) {
+        MergeEstimate sampled = sampler.estimate(chosen, compactionRevision, stopped);
+        boolean mayFit =
+                keptBeyondSample.isEmpty() || sampled.keptBytes() + keptBeyondSample.getAsLong() <= disk.freeBytes();
+        return sampled.isWorthAMerge() && mayFit ? Optional.of(sampled) : Optional.empty();
+    }
+
+    private Optional<Merged> run(List<Table> chosen, long compactionRevision, MergeEstimate sampled, Permit held) {
+        MergeEstimate exact;
         try {
-            estimate = MergeEstimate.of(
-                    chosen, retention(compactionRevision), () -> stopped.getAsBoolean() || held.state() == State.LOST);
+            exact = MergeEstimate.of(
+                    chosen,
+                    MergeRetention.withOldest(compactionRevision),
+                    () -> stopped.getAsBoolean() || held.state() == State.LOST);
         } catch (CancellationException cancelled) {
             return Optional.empty(); // A scan leaves nothing behind. A merge that has begun goes on without the permit.
         }
-        if (!estimate.isWorthAMerge()) {
+        // An ordinary merge may have dropped the history while this node waited for its turn.
+        if (!exact.isNearlyWorthAMerge()) {
             return Optional.empty();
         }
-        MergeRun run =
-                new MergeRun(disk, catalog, spillBytes, chosen, retention(compactionRevision), stopped, () -> {});
-        return reservation.within(estimate.keptBytes(), run::run);
+        MergeRun run = new MergeRun(
+                disk, catalog, spillBytes, chosen, MergeRetention.withOldest(compactionRevision), stopped, () -> {});
+        Optional<Merged> merged = reservation.within(exact.keptBytes(), run::run);
+        keptBeyondSample =
+                merged.isPresent() ? OptionalLong.empty() : OptionalLong.of(exact.keptBytes() - sampled.keptBytes());
+        return merged;
     }
 
-    /** Nothing is older than the oldest table, which is always among these. */
-    private static MergeRetention retention(long compactionRevision) {
-        return new MergeRetention(compactionRevision, true, hash -> false);
+    /** @throws dev.parley.store.storage.StoreFailure when the sampling failed */
+    void collectSampled() {
+        if (sampling.isPresent() && sampling.get().isDone()) {
+            due = sampling.get().result();
+            endSampling();
+        }
+    }
+
+    private void endSampling() {
+        sampling = Optional.empty();
+        heldForSampling.forEach(Table::release);
+        heldForSampling = List.of();
     }
 
     /**
@@ -155,7 +207,7 @@ final class Reclaimer {
         Optional<Merged> merged = task.get().result();
         task = Optional.empty();
         if (merged.isEmpty() && permit.state() == State.LOST) {
-            doneUpTo = 0; // The scan may have been cancelled, so it is due again.
+            sampledUpTo = 0; // The scan may have been cancelled, so it is due again.
         }
         permit.close();
         pausing = true;
@@ -172,6 +224,8 @@ final class Reclaimer {
     }
 
     void close() {
+        sampling.ifPresent(running -> running.abandon(estimate -> {}));
+        endSampling();
         task.ifPresent(running -> running.abandon(merged -> merged.ifPresent(Merged::discard)));
         task = Optional.empty();
         permit.close();

@@ -46,7 +46,7 @@ final class TableView implements StateView {
         this.configUnchangedSince = configUnchangedSince;
         this.layers = layers;
         this.damaged = damaged;
-        this.map = new LayeredMap(layers.withActive(active), position.revision(), empty);
+        this.map = new LayeredMap(layers.withActive(active), position.revision(), empty, layers.deleted());
     }
 
     @Override

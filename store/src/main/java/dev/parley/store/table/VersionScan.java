@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the keys of all layers at once, in order or backwards, and finds of each the newest version at or below a
- * revision. A key with a long history costs a search, not a walk through its versions. Neither does a long stretch of keys
- * that were deleted, except for the first scan that comes by: see {@link EmptyRanges}.
+ * revision. A key with a long history costs a search, not a walk through its versions. So does a long stretch of deleted keys:
+ * {@link DeletedRanges} cover the tables in advance, and {@link EmptyRanges} remember what earlier scans have passed, which helps with
+ * memtables and old revisions.
  */
 final class VersionScan {
     /** So many further versions of a key are stepped over before searching for the next key. */
@@ -35,6 +36,7 @@ final class VersionScan {
     private final boolean reverse;
     private final byte[] end;
     private final EmptyRanges empty;
+    private final DeletedRanges deleted;
     private final List<Cursor> cursors = new ArrayList<>();
 
     /** The cursor that comes first, while no other one was moved; it has entries left. */
@@ -51,8 +53,20 @@ final class VersionScan {
     /** Keys passed since the stretch began. */
     private int stretch;
 
-    /** @param from encoded, inclusive; {@code to} is exclusive; in this order also when {@code reverse} */
-    VersionScan(List<Layer> layers, byte[] from, byte[] to, long revision, boolean reverse, EmptyRanges empty) {
+    /**
+     * @param from encoded, inclusive; {@code to} is exclusive; in this order also when {@code reverse}
+     * @param newLayers how many of the layers are newer than those that {@code deleted} describes
+     */
+    VersionScan(
+            List<Layer> layers,
+            byte[] from,
+            byte[] to,
+            long revision,
+            boolean reverse,
+            EmptyRanges empty,
+            DeletedRanges deleted,
+            int newLayers) {
+        this.deleted = deleted;
         this.revision = revision;
         this.reverse = reverse;
         this.end = reverse ? from : to;
@@ -60,8 +74,9 @@ final class VersionScan {
         byte[] begin = reverse ? to : from;
         this.stretchBegin = empty.reach(begin, revision, reverse).orElse(begin);
         if (isBefore(stretchBegin, end)) {
-            for (Layer layer : layers) {
-                Cursor cursor = new Cursor(layer, reverse ? from : stretchBegin, reverse ? stretchBegin : to);
+            for (int i = 0; i < layers.size(); i++) {
+                Cursor cursor = new Cursor(
+                        layers.get(i), i >= newLayers, reverse ? from : stretchBegin, reverse ? stretchBegin : to);
                 if (cursor.entry != null) {
                     cursors.add(cursor);
                 }
@@ -71,6 +86,11 @@ final class VersionScan {
 
     /** @param visitor gets the version of each key that lives, and says whether to go on */
     void run(Predicate<VersionEntry> visitor) {
+        run(visitor, key -> true);
+    }
+
+    /** @param passing gets each key that the scan reads although it is not live, and says whether to go on */
+    void run(Predicate<VersionEntry> visitor, Predicate<byte[]> passing) {
         while (!cursors.isEmpty()) {
             Cursor foremost = first;
             if (foremost == null || !isAlone(foremost.key())) {
@@ -91,8 +111,10 @@ final class VersionScan {
                 if (!visitor.test(newest.get())) {
                     return;
                 }
-            } else {
+            } else if (passing.test(key)) {
                 passed(key);
+            } else {
+                return;
             }
         }
         if (stretch >= STRETCH_MIN) {
@@ -108,11 +130,31 @@ final class VersionScan {
         }
         stretch++;
         if (stretch % KEYS_BETWEEN_LOOKS == 1) {
+            // A search in each table costs more than passing a few keys.
+            if (stretch > KEYS_BETWEEN_LOOKS) {
+                skipDeletedRange(key);
+            }
             leap(behind(key));
         } else if (stretch == STRETCH_MAX) {
             remember(behind(key));
             goOnFrom(behind(key));
         }
+    }
+
+    /** Moves the tables past the deleted range around a key. Newer layers may have live keys there, so their cursors stay. */
+    private void skipDeletedRange(byte[] key) {
+        Optional<DeletedRanges.Range> range = deleted.around(key).filter(found -> found.since() <= revision);
+        if (range.isEmpty()) {
+            return;
+        }
+        byte[] bound = reverse ? range.get().start() : range.get().end();
+        first = null;
+        for (Cursor cursor : cursors) {
+            if (cursor.swept) {
+                cursor.skipTo(bound);
+            }
+        }
+        cursors.removeIf(cursor -> cursor.entry == null);
     }
 
     /** Leaves out what is known not to live. @param place where the scan is */
@@ -204,12 +246,17 @@ final class VersionScan {
     /** One layer's place in the scan: at the first entry, in the direction of the scan, of some key. */
     private final class Cursor {
         private final Layer layer;
+
+        /** Whether the deleted ranges describe this layer. */
+        private final boolean swept;
+
         private byte[] from;
         private byte[] to;
         private Iterator<VersionEntry> entries;
         private @Nullable VersionEntry entry;
 
-        Cursor(Layer layer, byte[] from, byte[] to) {
+        Cursor(Layer layer, boolean swept, byte[] from, byte[] to) {
+            this.swept = swept;
             this.layer = layer;
             this.from = from;
             this.to = to;

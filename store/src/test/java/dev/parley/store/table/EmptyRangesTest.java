@@ -98,7 +98,7 @@ final class EmptyRangesTest {
 
     private long firstCosts(boolean reverse, long revision, int expected) {
         counted.steps = 0;
-        LayeredMap map = new LayeredMap(List.of(counted), revision, empty);
+        LayeredMap map = new LayeredMap(List.of(counted), revision, empty, DeletedRanges.NONE);
         assertEquals(
                 List.of(key(expected)),
                 Compare.scan(map, Keyspace.KV, KeyRange.prefix(Bytes.utf8("k")), revision, reverse, 1).stream()
@@ -145,7 +145,7 @@ final class EmptyRangesTest {
             EmptyRanges known = new EmptyRanges(0);
             known.found(reverse ? bound : outer, reverse ? outer : bound, 10);
             counted.begins.clear();
-            var map = new LayeredMap(List.of(counted), 10, known);
+            var map = new LayeredMap(List.of(counted), 10, known, DeletedRanges.NONE);
             assertEquals(
                     5,
                     Compare.scan(map, Keyspace.KV, KeyRange.prefix(Bytes.utf8("k")), 10, reverse, 10)
@@ -254,7 +254,7 @@ final class EmptyRangesTest {
                 .filter(start -> ranges.reach(start, 1, false).isPresent())
                 .count();
 
-        assertEquals(MemoryBudget.EMPTY_RANGES.bytes() / 2 / (2 * 1_024), kept);
+        assertEquals(MemoryBudget.EMPTY_RANGES.bytes() / 3 / (2 * 1_024), kept);
     }
 
     private static byte[] longBound(int number) {

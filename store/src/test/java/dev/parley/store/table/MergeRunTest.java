@@ -77,7 +77,8 @@ final class MergeRunTest {
     }
 
     private LayeredMap map() {
-        return new LayeredMap(List.copyOf(newestFirst), Long.MAX_VALUE, new EmptyRanges(Long.MAX_VALUE));
+        return new LayeredMap(
+                List.copyOf(newestFirst), Long.MAX_VALUE, new EmptyRanges(Long.MAX_VALUE), DeletedRanges.NONE);
     }
 
     private long entries() {

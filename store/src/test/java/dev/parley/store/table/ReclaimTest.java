@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.Tier;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
@@ -15,6 +16,7 @@ import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.table.MaintenanceLock.Permit;
 import dev.parley.store.table.MaintenanceLock.State;
+import dev.parley.store.table.file.Table;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +25,12 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Room that a compaction frees comes back without waiting for tables to be merged for their size. */
 final class ReclaimTest {
@@ -53,8 +59,12 @@ final class ReclaimTest {
     }
 
     private void write(int key, boolean live) {
+        write(key, live, VALUE_BYTES);
+    }
+
+    private void write(int key, boolean live, int valueBytes) {
         revision++;
-        byte[] value = new byte[VALUE_BYTES];
+        byte[] value = new byte[valueBytes];
         random.nextBytes(value);
         Key named = Key.of("k" + key);
         Version version = live
@@ -151,6 +161,77 @@ final class ReclaimTest {
         store.close();
     }
 
+    /** The tables are only scanned with a permit, so the permits count the scans. */
+    private AtomicInteger countScans() {
+        var scans = new AtomicInteger();
+        maintenanceLock = (task, timeout) -> {
+            scans.incrementAndGet();
+            return MaintenanceLock.FREE.acquire(task, timeout);
+        };
+        return scans;
+    }
+
+    private void overwriteAndCompact(int times) {
+        for (int i = 0; i < times; i++) {
+            write(i % KEYS, true);
+            compact(revision);
+            settle();
+        }
+    }
+
+    @Test
+    void frequentCompactionsCauseAScanOnlyOnceEnoughCanGo() {
+        AtomicInteger scans = countScans();
+        rewrite(1);
+        overwriteAndCompact(KEYS / 5);
+        assertEquals(0, scans.get());
+        overwriteAndCompact(KEYS / 2);
+        assertEquals(1, scans.get());
+        store.close();
+    }
+
+    @Test
+    void aMergeThatDoesNotFitIsNotPreparedAgainUntilThereIsRoom() {
+        AtomicInteger scans = countScans();
+        rewrite(8);
+        disk.free(LIVE_BYTES / 10);
+        overwriteAndCompact(5);
+        assertEquals(1, scans.get());
+        disk.free(2 * LIVE_BYTES);
+        overwriteAndCompact(1);
+        assertTrue(diskBytes() < 3 * LIVE_BYTES, diskBytes() + " bytes");
+        store.close();
+    }
+
+    static LongStream seeds() {
+        return LongStream.range(0, Tier.seeds(8));
+    }
+
+    /** A few large values hold most of the bytes. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void samplesAgreeWithAScanAndReadEachTableOnce(long seed) {
+        var script = new SplittableRandom(seed);
+        for (int i = 0; i < 1_000; i++) {
+            write(script.nextInt(3 * KEYS), script.nextInt(4) > 0, script.nextInt(50) == 0 ? 100_000 : 500);
+            if (i % 250 == 249) {
+                settle();
+            }
+        }
+        List<Table> tables = ((LayeredState) store.map()).layers().tables();
+        var sampler = new GarbageSampler();
+        sampler.estimate(tables, 1, () -> false);
+        for (long upTo = 100; upTo <= revision; upTo += 100) {
+            MergeEstimate exact = MergeEstimate.of(tables, MergeRetention.withOldest(upTo), () -> false);
+            // Drawing a sample again would notice the request to stop.
+            MergeEstimate sampled = sampler.estimate(tables, upTo, () -> true);
+            double tolerance = 0.05 * (exact.keptBytes() + exact.droppedBytes());
+            assertEquals((double) exact.droppedBytes(), (double) sampled.droppedBytes(), tolerance);
+            assertEquals((double) exact.keptBytes(), (double) sampled.keptBytes(), tolerance);
+        }
+        store.close();
+    }
+
     /** Otherwise a crash would forget the compaction, and reads below it would find half of their history. */
     @Test
     void aCompactionThatACrashWouldForgetFreesNothing() {
@@ -172,6 +253,8 @@ final class ReclaimTest {
         nowNanos += 60_000_000_000L;
         store.maintain(nowNanos); // flushes the compaction
         background.remove().run();
+        store.maintain(nowNanos);
+        background.remove().run(); // samples the tables
         store.maintain(nowNanos);
         Runnable reclaiming = background.remove();
         long frozenAt = revision;

@@ -114,7 +114,7 @@ public final class EncodedKeys {
     }
 
     /** Whether two encoded keys are about the same; versions of one key are. */
-    static boolean sameSubject(byte[] one, byte[] other) {
+    public static boolean sameSubject(byte[] one, byte[] other) {
         int length = subjectLength(one);
         return length == subjectLength(other) && Arrays.equals(one, 0, length, other, 0, length);
     }
@@ -131,6 +131,11 @@ public final class EncodedKeys {
 
     public static byte[] endOfKeyspace(Keyspace keyspace) {
         return new byte[] {VERSION, (byte) (keyspace.code() + 1)};
+    }
+
+    /** The end of the keyspace in which an encoded version key or bound lies. */
+    public static byte[] endOfKeyspace(byte[] version) {
+        return new byte[] {VERSION, (byte) (version[1] + 1)};
     }
 
     /** Behind every version of the key of {@code version}, and before any other key. */

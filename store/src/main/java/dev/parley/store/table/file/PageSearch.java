@@ -92,6 +92,39 @@ final class PageSearch {
         };
     }
 
+    /**
+     * Finds the pages whose first node holds a deletion marker. This does not verify the pages, which would read the whole table. The first
+     * keys have their own checksum, so damage cannot produce a wrong key.
+     */
+    List<DeletionPage> deletionPages(MappedFile file) {
+        byte[][] firstKeys = keys.firstKeys();
+        List<DeletionPage> found = new ArrayList<>();
+        for (int number = 0; number < firstKeys.length && firstKeys[number][0] == EncodedKeys.VERSION; number++) {
+            var page = new Page(file.sliceAt(offsetOf(number)), number);
+            if (page.hasDeletion(0)) {
+                found.add(new DeletionPage(number, firstKeys[number], page.nodes));
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    List<byte[]> keysAtDeletions(DeletionPage deletions, int nodeStep) {
+        List<byte[]> found = new ArrayList<>(List.of(deletions.firstKey()));
+        if (nodeStep < deletions.nodes()) {
+            Page page = page(deletions.number());
+            for (int node = nodeStep; node < page.nodes; node += nodeStep) {
+                if (page.hasDeletion(node)) {
+                    found.add(page.keys(node).copy(0));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static long offsetOf(int page) {
+        return (long) page << PageVolume.PAGE_SHIFT;
+    }
+
     private Page page(int number) {
         return new Page(volume, number);
     }
@@ -109,10 +142,13 @@ final class PageSearch {
         private final int nodes;
 
         Page(CheckedVolume volume, int number) {
-            long offset = (long) number << PageVolume.PAGE_SHIFT;
+            this(volume.sliceAt(offsetOf(number)), number);
+        }
+
+        Page(ByteBuffer slice, int number) {
             this.number = number;
-            bytes = volume.sliceAt(offset);
-            begin = MappedFile.positionIn(offset);
+            bytes = slice;
+            begin = MappedFile.positionIn(offsetOf(number));
             int start = begin + (number == 0 ? PageVolume.HEADER_BYTES : 0);
             places = start + Integer.BYTES;
             nodes = bytes.getInt(start);
@@ -131,6 +167,16 @@ final class PageSearch {
                 }
             }
             return low;
+        }
+
+        boolean hasDeletion(int node) {
+            for (int index = 0; index < keys(node).count(); index++) {
+                Found entry = entry(node, index);
+                if (entry.key()[0] == EncodedKeys.VERSION && entry.stored().isTombstone()) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         Node keys(int node) {

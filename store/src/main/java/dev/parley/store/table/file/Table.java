@@ -8,6 +8,7 @@ import dev.parley.store.storage.DamagedTables;
 import dev.parley.store.storage.StoreFailure;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -32,6 +33,9 @@ public final class Table implements Layer {
 
     /** The last key of a version. Who loads keys in their order asks for those behind it, and need not search for them. */
     private final byte[] lastVersion;
+
+    /** Computed on first use. */
+    private volatile @Nullable List<DeletionPage> deletionPages;
 
     private final AtomicInteger holders = new AtomicInteger(1);
     private final AtomicReference<Optional<Consumer<TableInfo>>> whenUnused = new AtomicReference<>(Optional.empty());
@@ -144,6 +148,25 @@ public final class Table implements Layer {
     /** The first entry at or above an encoded key. */
     Optional<PageSearch.Found> ceiling(byte[] key) {
         return read(() -> search.ceiling(key));
+    }
+
+    /** The first encoded key at or above this one. */
+    public Optional<byte[]> firstKeyFrom(byte[] key) {
+        return ceiling(key).map(PageSearch.Found::key);
+    }
+
+    public List<DeletionPage> deletionPages() {
+        List<DeletionPage> pages = deletionPages;
+        if (pages == null) {
+            pages = read(() -> search.deletionPages(file));
+            deletionPages = pages;
+        }
+        return pages;
+    }
+
+    /** Returns the first key of a page, and that of every {@code nodeStep}-th further node if the node holds a deletion marker. */
+    public List<byte[]> keysAtDeletions(DeletionPage page, int nodeStep) {
+        return read(() -> search.keysAtDeletions(page, nodeStep));
     }
 
     @Override
