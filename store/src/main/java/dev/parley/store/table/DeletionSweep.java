@@ -51,11 +51,13 @@ final class DeletionSweep {
     private final Optional<Table> flushed;
     private final List<Table> tables;
     private final DeletedRanges previous;
-    private final long newestRevision;
     private int keysLeft;
 
     /** Where the current walk has stopped; null while it continues. */
     private byte @Nullable [] stop;
+
+    /** The newest deletion that the current walk has passed or skipped. */
+    private long since;
 
     private boolean outOfBudget;
 
@@ -68,10 +70,6 @@ final class DeletionSweep {
         this.tables = Stream.concat(flushed.stream(), older.stream()).toList();
         this.previous = previous;
         this.keysLeft = keysMax;
-        this.newestRevision = tables.stream()
-                .mapToLong(table -> table.info().revisionMax())
-                .max()
-                .orElse(0);
     }
 
     Swept run() {
@@ -144,6 +142,7 @@ final class DeletionSweep {
     private Range walk(byte[] anchor) {
         byte[] limit = EncodedKeys.endOfKeyspace(anchor);
         stop = null;
+        since = 0;
         outOfBudget = false;
         List<Layer> layers = List.copyOf(tables);
         int newLayers = flushed.isPresent() ? 1 : 0;
@@ -157,7 +156,7 @@ final class DeletionSweep {
                         previous,
                         newLayers)
                 .run(this::stopAtLiveKey, this::mayPass);
-        return new Range(anchor, stop == null ? limit : stop, newestRevision, !outOfBudget);
+        return new Range(anchor, stop == null ? limit : stop, since, !outOfBudget);
     }
 
     private boolean stopAtLiveKey(VersionEntry live) {
@@ -167,7 +166,10 @@ final class DeletionSweep {
 
     /** Keys inside the previous ranges are free, because stopping there would forget what earlier sweeps have found. */
     private boolean mayPass(byte[] deleted) {
-        if (previous.around(deleted).isPresent() || keysLeft-- > 0) {
+        Optional<Range> known = previous.around(deleted);
+        if (known.isPresent() || keysLeft-- > 0) {
+            long deletedAt = EncodedKeys.revisionOf(deleted);
+            since = Math.max(since, Math.max(deletedAt, known.map(Range::since).orElse(0L)));
             return true;
         }
         stop = EncodedKeys.beforeKey(deleted);

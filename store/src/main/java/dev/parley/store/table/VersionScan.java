@@ -89,7 +89,10 @@ final class VersionScan {
         run(visitor, key -> true);
     }
 
-    /** @param passing gets each key that the scan reads although it is not live, and says whether to go on */
+    /**
+     * @param passing gets each key that the scan reads although it is not live, and says whether to go on; a forward scan gives it the
+     *     key's newest version
+     */
     void run(Predicate<VersionEntry> visitor, Predicate<byte[]> passing) {
         while (!cursors.isEmpty()) {
             Cursor foremost = first;
