@@ -52,6 +52,13 @@ final class Setups {
                 bed.secureContainers(3, Map.of()), "vanish-zookeeper", new VanishingLeader(Duration.ZERO));
     }
 
+    static Setup stalledLog(TestBed bed) {
+        return Setup.disturbed(
+                bed.nodesWithDiskDelays(3, Map.of(), false),
+                "stall-log",
+                Faults.named("stall-log").orElseThrow());
+    }
+
     /** The returning node has its history in its tables, and the log is never trimmed, so no copy of other tables replaces them. */
     static Setup oldCopy(TestBed bed) {
         return Setup.disturbed(

@@ -129,6 +129,10 @@ public final class Variants {
                     "a node trusts a changed list of peers over the stored one",
                     scripted("edited-peers", ScriptedSetups::editedPeers)),
             variant(
+                    "synchronous-logging",
+                    "a thread waits until its log line has been written",
+                    listed("stalled-log", "set", Duration.ofSeconds(1), 6, 100, Setups::stalledLog)),
+            variant(
                     "uncompared-histories",
                     "nodes do not compare their histories",
                     disaster("old-copy", Setups::oldCopy)),
