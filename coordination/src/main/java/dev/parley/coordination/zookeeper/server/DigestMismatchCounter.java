@@ -1,8 +1,7 @@
 package dev.parley.coordination.zookeeper.server;
 
-import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.apache.zookeeper.DigestWatcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,40 +15,29 @@ import org.slf4j.LoggerFactory;
 final class DigestMismatchCounter implements DigestWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(DigestMismatchCounter.class);
 
-    /** Once the data differs, every further transaction is a mismatch too. */
-    static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
-
     private final BooleanSupplier serving;
-    private final LongSupplier nanos;
-    private long count;
-    private long warnedAtNanos;
+    private final AtomicLong count = new AtomicLong();
 
-    DigestMismatchCounter(BooleanSupplier serving, LongSupplier nanos) {
+    DigestMismatchCounter(BooleanSupplier serving) {
         this.serving = serving;
-        this.nanos = nanos;
     }
 
     @Override
     public void process(long zxid) {
-        if (serving.getAsBoolean() && countAndDecideToWarn()) {
+        if (!serving.getAsBoolean()) {
+            return;
+        }
+        long total = count.incrementAndGet();
+        // Once the data differs, every further transaction is a mismatch too, so only each doubling is logged.
+        if (Long.bitCount(total) == 1) {
             LOG.atWarn()
                     .addKeyValue("zxid", "0x" + Long.toHexString(zxid))
-                    .addKeyValue("total", count())
+                    .addKeyValue("total", total)
                     .log("ZooKeeper digest mismatch while serving");
         }
     }
 
-    private synchronized boolean countAndDecideToWarn() {
-        long now = nanos.getAsLong();
-        count++;
-        if (count > 1 && now - warnedAtNanos < WARNING_INTERVAL.toNanos()) {
-            return false;
-        }
-        warnedAtNanos = now;
-        return true;
-    }
-
-    synchronized long count() {
-        return count;
+    long count() {
+        return count.get();
     }
 }

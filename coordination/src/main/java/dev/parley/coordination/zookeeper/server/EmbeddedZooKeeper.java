@@ -41,7 +41,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     private final AtomicBoolean diskFull = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CountDownLatch started = new CountDownLatch(1);
-    private final DigestMismatchCounter digestMismatches = new DigestMismatchCounter(this::isServing, System::nanoTime);
+    private final DigestMismatchCounter digestMismatches = new DigestMismatchCounter(this::isServing);
     private final QuorumCheck quorumCheck;
     private volatile Server server;
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Collections;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class DigestMismatchCounterTest {
@@ -12,23 +11,22 @@ final class DigestMismatchCounterTest {
     private static final String WARNING = "WARN ZooKeeper digest mismatch while serving";
 
     @Test
-    void mismatchesCountOnlyWhileServingAndAreLoggedOncePerInterval() {
+    void mismatchesCountOnlyWhileServingAndAreLoggedEverMoreRarely() {
         var serving = new AtomicBoolean();
-        var nanos = new AtomicLong();
-        var mismatches = new DigestMismatchCounter(serving::get, nanos::get);
+        var mismatches = new DigestMismatchCounter(serving::get);
         try (var log = new CapturedLog(DigestMismatchCounter.class)) {
             mismatches.process(1);
             assertEquals(0, mismatches.count());
 
             serving.set(true);
             mismatches.process(2);
-            mismatches.process(3);
             assertEquals(Collections.nCopies(1, WARNING), log.lines());
 
-            nanos.set(DigestMismatchCounter.WARNING_INTERVAL.toNanos());
-            mismatches.process(4);
-            assertEquals(Collections.nCopies(2, WARNING), log.lines());
-            assertEquals(3, mismatches.count());
+            for (long zxid = 3; zxid <= 1_001; zxid++) {
+                mismatches.process(zxid);
+            }
+            assertEquals(Collections.nCopies(10, WARNING), log.lines());
+            assertEquals(1_000, mismatches.count());
         }
     }
 }
