@@ -48,6 +48,9 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
     private static final long CLOSED_WITHIN_MILLIS = 2_000;
     private static final long SAFE_WITHIN_MILLIS = 5_000;
 
+    /** A search needs the lock that a stalled write holds, and would hang. */
+    private static final long SEARCH_REFUSED_AFTER_MILLIS = 1_000;
+
     /**
      * A place in the queue.
      *
@@ -182,7 +185,7 @@ public final class AuditWriter implements AuditLog, AutoCloseable {
         if (query.before().isEmpty()) {
             flush(); // so that users find the request that they have just made
         }
-        if (files.hasStalledFor(CLOSED_WITHIN_MILLIS / 2)) {
+        if (files.hasStalledFor(SEARCH_REFUSED_AFTER_MILLIS)) {
             throw new IOException("the disk that holds the audit log has stalled");
         }
         return AuditSearch.run(files, query);

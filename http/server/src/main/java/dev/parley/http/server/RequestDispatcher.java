@@ -381,6 +381,7 @@ final class RequestDispatcher {
                 switch (problem.type()) {
                     case PRECONDITION_FAILED -> Conditions.explained(problem, request);
                     case DISK_FULL -> DiskReport.explained(problem, facts);
+                    case NO_QUORUM -> DiskReport.withStall(problem, facts);
                     default -> problem;
                 };
         return problems.of(explained, request.id(), request.changes(), request.headerLines("Accept"));

@@ -3,16 +3,22 @@ package dev.parley.http.audit;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.audit.AuditWriter.WhenFull;
 import dev.parley.store.data.MemoryBudget;
+import dev.parley.store.disk.DiskMonitor;
+import dev.parley.store.disk.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +60,24 @@ final class AuditWriterTest {
             assertTrue(log.add(REQUEST));
             assertEquals(
                     3, Files.readAllLines(directory.resolve("audit/audit.log")).size());
+        }
+    }
+
+    @Test
+    void aStalledDiskRefusesRequestsThatMustBeRecordedAndFailsASearch() throws IOException {
+        var nanos = new AtomicLong();
+        try (var disk = new DiskMonitor(Map.of(directory.resolve("audit"), FileKind.AUDIT), nanos::get);
+                AuditWriter log = open(WhenFull.REFUSE)) {
+            await().until(log::hasRoom);
+            disk.callsOf(FileKind.AUDIT).sync(() -> {
+                nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+                assertFalse(log.hasRoom());
+                assertThrows(
+                        IOException.class,
+                        () -> log.search(
+                                new AuditQuery(Optional.empty(), "", false, Optional.empty(), Optional.empty(), 1)));
+            });
+            await().until(log::hasRoom);
         }
     }
 

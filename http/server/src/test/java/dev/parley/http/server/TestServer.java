@@ -35,6 +35,7 @@ import dev.parley.http.audit.AuditLog;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Request;
 import dev.parley.http.message.RequestLimits;
+import dev.parley.store.disk.DiskMonitor;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Reading;
 import dev.parley.store.replica.SingleNode;
@@ -52,6 +53,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -468,6 +470,11 @@ public final class TestServer implements AutoCloseable {
         @Override
         public Duration uptime() {
             return Duration.ofSeconds(42);
+        }
+
+        @Override
+        public Optional<DiskMonitor> diskMonitor() {
+            return Optional.of(new DiskMonitor(Map.of(), () -> 0));
         }
 
         @Override

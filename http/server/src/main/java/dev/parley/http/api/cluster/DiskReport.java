@@ -5,7 +5,7 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.storage.DiskShortage;
 
-/** A disk that is nearly full, as clients are told of it. */
+/** A disk that is nearly full or has stalled, as clients are told of it. */
 public final class DiskReport {
     private DiskReport() {}
 
@@ -15,6 +15,14 @@ public final class DiskReport {
                 .map(shortage -> Problem.of(ProblemType.DISK_FULL, problem.detail() + " " + shortage.text() + ".")
                         .with(json -> write(json, shortage)))
                 .orElse(problem);
+    }
+
+    /** A node that has stepped aside has no quorum although the cluster may have one. @param problem of {@link ProblemType#NO_QUORUM} */
+    public static Problem withStall(Problem problem, NodeFacts facts) {
+        return facts.isDiskStalled()
+                ? problem.withDetail(
+                        "This node's disk has stalled, so the node cannot reach ZooKeeper. Use another node.")
+                : problem;
     }
 
     /** Writes the member {@code disk}. */

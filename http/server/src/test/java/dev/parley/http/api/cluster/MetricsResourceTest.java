@@ -94,6 +94,7 @@ final class MetricsResourceTest {
         documented.remove("parley_trim_held_by"); // only while somebody holds it
         documented.remove("parley_tls_expiry_seconds"); // only with TLS
         there.remove("parley_http_requests_seconds_max");
+        there.remove("parley_disk_fsync_seconds_max");
         assertEquals(documented, there);
     }
 
