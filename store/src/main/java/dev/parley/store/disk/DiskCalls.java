@@ -43,6 +43,7 @@ public final class DiskCalls {
     private final LongSupplier nanos;
     private final Map<Object, Long> startNanosOfUnfinished = new ConcurrentHashMap<>();
     private final List<LongConsumer> syncListeners = new CopyOnWriteArrayList<>();
+    private volatile Duration lastSync = Duration.ZERO;
 
     DiskCalls(LongSupplier nanos) {
         this.nanos = nanos;
@@ -70,7 +71,13 @@ public final class DiskCalls {
         long start = nanos.getAsLong();
         write(fsync);
         long duration = nanos.getAsLong() - start;
+        lastSync = Duration.ofNanos(duration);
         syncListeners.forEach(listener -> listener.accept(duration));
+    }
+
+    /** The duration of the fsync that ended last. */
+    public Duration lastSync() {
+        return lastSync;
     }
 
     /** The wait ignores interrupts, because the caller must not reuse a buffer or a file that the call is still using. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,10 +26,15 @@ public final class FileDisk implements Disk {
     static final String LOCK = "LOCK";
 
     /**
-     * A large file is synced after this many bytes. One fsync of a whole table can take many seconds on a healthy disk, and would hold up
-     * the fsyncs of ZooKeeper's log for as long.
+     * A file is synced after each part of this size. ZooKeeper's log usually shares the disk, so one fsync of a whole table would hold up
+     * every write, and could take so long that a healthy disk would count as stalled.
      */
-    private static final long UNSYNCED_BYTES_MAX = 16 << 20;
+    static final int PART_BYTES = 2 << 20;
+
+    /** If every fsync is slow, small parts would keep flushes and merges from keeping up with the log. */
+    static final int PART_BYTES_WITH_SLOW_SYNCS = 8 << 20;
+
+    static final Duration SLOW_SYNC = Duration.ofMillis(150);
 
     private final Path directory;
     private final DiskCalls calls;
@@ -236,7 +242,8 @@ public final class FileDisk implements Disk {
             } catch (IOException e) {
                 throw failure("write", file, e);
             }
-            if (unsyncedBytes >= UNSYNCED_BYTES_MAX) {
+            boolean syncsAreSlow = calls.lastSync().compareTo(SLOW_SYNC) >= 0;
+            if (unsyncedBytes >= (syncsAreSlow ? PART_BYTES_WITH_SLOW_SYNCS : PART_BYTES)) {
                 sync();
             }
         }

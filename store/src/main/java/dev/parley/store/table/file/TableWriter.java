@@ -37,7 +37,7 @@ public final class TableWriter implements AutoCloseable {
         this.disk = disk;
         this.named = new TableInfo(number, 0, "", 0, "", 0, 0, 0, 0);
         this.spillBytes = spillBytes;
-        out = new SteadyOutput(disk.create(named.file()));
+        out = disk.create(named.file());
         pages = new PageWriter(out, afterPage);
         values = new ValueWriter(disk, named.valuesFile());
         filter = new BloomFilter.Builder(subjectsMax);

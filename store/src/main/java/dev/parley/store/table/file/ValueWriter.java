@@ -31,7 +31,7 @@ final class ValueWriter implements AutoCloseable {
     ByteBuffer append(byte[] source, int from, int length) {
         Disk.Output open = out;
         if (open == null) {
-            open = new SteadyOutput(disk.create(file));
+            open = disk.create(file);
             out = open;
             buffer = ByteBuffer.allocate(BUFFER_BYTES);
         }
