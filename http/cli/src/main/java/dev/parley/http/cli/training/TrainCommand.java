@@ -46,6 +46,7 @@ public final class TrainCommand extends BaseCommand implements Runnable {
     private static final int ROUNDS = 3;
     private static final int CONNECTIONS = 64;
     private static final int KEYS = 20_000;
+    private static final int PODS = 1_000;
     private static final int VALUE_BYTES = 128;
     private static final int LINES_PER_BULK = 1_000;
     private static final int CLUSTER = 3;
@@ -84,12 +85,14 @@ public final class TrainCommand extends BaseCommand implements Runnable {
 
     /** With what clients do most, in turn, because methods that see only one kind of call are compiled for that kind. */
     private void keepBusy(Endpoint endpoint, InetSocketAddress address, Duration time) {
-        BenchPlan plan = plan(address, time.dividedBy(6 * ROUNDS), BenchAccess.OPEN);
+        BenchPlan plan = plan(address, time.dividedBy(7 * ROUNDS), BenchAccess.OPEN);
         for (int round = 0; round < ROUNDS; round++) {
             for (Workload workload : List.of(Workload.PUT, Workload.GET, Workload.MIXED)) {
                 Bench.run(plan.with(workload, CONNECTIONS, plan.duration()), round, System::nanoTime);
             }
             putAndGet(plan.by(Protocol.GRPC), CONNECTIONS);
+            BenchPlan kubernetes = plan.by(Protocol.GRPC).with(Workload.KUBERNETES, CONNECTIONS, plan.duration());
+            Bench.run(kubernetes.withKeys(PODS), round, System::nanoTime);
             long end = System.nanoTime() + plan.duration().toNanos();
             Bench.run(plan.with(Workload.BULK, 2, plan.duration().dividedBy(3)), round, System::nanoTime);
             while (System.nanoTime() - end < 0) {
