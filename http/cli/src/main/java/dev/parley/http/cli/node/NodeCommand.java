@@ -82,6 +82,7 @@ public final class NodeCommand implements Runnable {
         join = join.isEmpty() || join.contains("://") ? join : "http://" + join;
         NodeConfig config = join.isEmpty() ? configured() : joined();
         var running = RunningNode.start(config, terminal);
+        HeapSizer.start();
         ServiceStart.tellStarted(terminal.environment(), terminal.err());
         if (endWithStdin) {
             running.endWith(terminal.in());
