@@ -16,11 +16,11 @@ record Stall(ZooKeeperRole role, NodeFiles files, Calls calls) {
 
     private static final Stall LEADERS_DISK = new Stall(ZooKeeperRole.LEADER, NodeFiles.ALL, Calls.WRITES_AND_FSYNCS);
 
-    /** These stalls come first, so that even a soak of three rounds includes them. */
+    /** These stalls come first, so that a short soak has the most important ones. */
     private static final List<Stall> FIRST = List.of(
             LEADERS_DISK,
-            new Stall(ZooKeeperRole.FOLLOWER, NodeFiles.ALL, Calls.WRITES_AND_FSYNCS),
-            new Stall(ZooKeeperRole.LEADER, NodeFiles.LOG, Calls.WRITES_AND_FSYNCS));
+            new Stall(ZooKeeperRole.LEADER, NodeFiles.LOG, Calls.WRITES_AND_FSYNCS),
+            new Stall(ZooKeeperRole.FOLLOWER, NodeFiles.ALL, Calls.WRITES_AND_FSYNCS));
 
     /**
      * Returns the stalls of {@value #CYCLE} rounds. The rounds that the combinations leave over stall the leader's whole disk, because the
