@@ -26,8 +26,8 @@ final class FileDiskTest {
         var nanos = new AtomicLong();
         var size = new AtomicInteger();
         List<Integer> sizes = new ArrayList<>();
-        try (var monitor =
-                        new DiskMonitor(Map.of(directory, FileKind.TABLES), () -> nanos.addAndGet(clockStep.toNanos()));
+        try (var monitor = new DiskMonitor(
+                        Map.of(directory, FileKind.TABLES), () -> nanos.addAndGet(clockStep.toNanos()));
                 FileDisk disk = FileDisk.open(directory);
                 Disk.Output file = disk.create("table")) {
             monitor.callsOf(FileKind.TABLES).onSync(duration -> sizes.add(size.get()));
