@@ -17,11 +17,14 @@ import java.util.Optional;
  * <p>A small young generation is enough for that load, but not for thousands of waiting clients, whose requests every young collection has
  * to copy. When young collections take much of the time, the heap {@linkplain Action#GROW grows}. Later collections shrink it in steps.
  *
- * <p>A full collection stops the node, so speed comes before memory: each action takes at most a hundredth of the time.
+ * <p>A full collection stops the node, so speed comes before memory: each action takes at most a hundredth of the time. A pause that
+ * comes close to ZooKeeper's election timeout could cost the cluster its leader, so after such a pause the garbage stays for an hour.
  */
 final class HeapPolicy {
     private static final long GARBAGE_BYTES_MIN = 96L << 20;
     private static final int RUNNING_TIME_PER_PAUSE = 100;
+    private static final long RISKY_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long WAIT_AFTER_RISKY_PAUSE_NANOS = Duration.ofHours(1).toNanos();
     private static final long YOUNG_WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int YOUNG_PAUSE_PERCENT_MAX = 25;
 
@@ -71,8 +74,10 @@ final class HeapPolicy {
 
     /** Growing collects the heap too, so it also postpones the next collection. */
     void done(Action action, long beganNanos, long endedNanos) {
-        long notBefore = endedNanos + RUNNING_TIME_PER_PAUSE * (endedNanos - beganNanos);
+        long pause = endedNanos - beganNanos;
+        long notBefore = endedNanos + RUNNING_TIME_PER_PAUSE * pause;
         notBeforeNanos.put(action, notBefore);
-        notBeforeNanos.put(Action.COLLECT, notBefore);
+        boolean wasRisky = pause > RISKY_PAUSE_NANOS;
+        notBeforeNanos.put(Action.COLLECT, wasRisky ? endedNanos + WAIT_AFTER_RISKY_PAUSE_NANOS : notBefore);
     }
 }

@@ -50,6 +50,14 @@ final class HeapPolicyTest {
     }
 
     @Test
+    void aPauseThatCouldCauseAnElectionIsNotRepeatedForAnHour() {
+        policy.done(Action.COLLECT, 0, 600 * MILLISECOND);
+
+        assertEquals(NOTHING, withOld(3_600_000, 1_500, 500));
+        assertEquals(COLLECT, withOld(3_600_600, 1_500, 500));
+    }
+
+    @Test
     void theHeapGrowsWhenRecentYoungCollectionsTookAQuarterOfTheTime() {
         assertEquals(NOTHING, withYoungPauses(0, 0, true));
         assertEquals(NOTHING, withYoungPauses(1_000, 400, true));
