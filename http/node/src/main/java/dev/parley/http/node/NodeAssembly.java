@@ -184,7 +184,7 @@ final class NodeAssembly {
                         gossip.mesh(),
                         board.reports(),
                         environment.nanos()));
-        runtime.loops().part("disk").execute(() -> stallGuard.run(runtime.stop()));
+        Thread.ofPlatform().daemon().name("stall-guard").start(() -> stallGuard.run(runtime.stop()));
         var surroundings = new Surroundings(config, runtime.replica(), () -> servers(voters));
         var outgoing = runtime.own(
                 new OutgoingPost(surroundings::rule, config.hooks().key().map(BodySignature::new)));

@@ -65,8 +65,18 @@ final class StallGuard {
 
     void run(StopSignal stop) {
         long round = 0;
+        boolean isFailing = false;
         do {
-            check(round++ % INTERVALS_PER_REPORT == 0);
+            try {
+                check(round++ % INTERVALS_PER_REPORT == 0);
+                isFailing = false;
+            } catch (RuntimeException failure) {
+                // A guard that ended would leave the node disconnected for ever if it had stepped aside.
+                if (!isFailing) {
+                    LOG.atError().setCause(failure).log("could not check the disk; retrying");
+                }
+                isFailing = true;
+            }
         } while (stop.of(INTERVAL));
     }
 
