@@ -52,7 +52,7 @@ final class Reclaimer {
     private List<Table> heldForSampling = List.of();
     private long sampledUpTo;
 
-    /** The sampled estimate that calls for a merge, until the merge starts. */
+    /** Present while a sample has shown that a merge is worthwhile, and that merge has not started yet. */
     private Optional<MergeEstimate> due = Optional.empty();
 
     /**
@@ -125,7 +125,7 @@ final class Reclaimer {
         task = Optional.of(BackgroundTask.start(background, () -> run(chosen, compactionRevision, sampled, granted)));
     }
 
-    /** Retains the newest table with compacted history, and all older ones. */
+    /** Keeps the newest table that contains compacted history open, together with all older tables. */
     private static List<Table> holdCompacted(List<Table> all, long compactionRevision) {
         List<Table> chosen = List.copyOf(all.subList(firstBelow(all, compactionRevision), all.size()));
         chosen.forEach(Table::retain);
