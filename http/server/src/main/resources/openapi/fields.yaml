@@ -19,6 +19,9 @@ common:
   obstacles: In a dry run, what currently prevents the caller from making the change
   emergency: The reason for overriding protections and freezes
   emergency_by: The user who declared the emergency
+  stages: The default stages for a review or a roll-out that names none
+  targets: The applications and profiles whose values the roll-out changes
+  untried_accepted_by: The users who accepted that targets get the value without a canary
   except: The users whose changes need no approvals
   expires_at: When the token expires, or null if it never does
   filtered: True if the response omits items that the user may not read
@@ -322,9 +325,24 @@ schemas:
   RolloutPlan:
     healthy: A Prometheus query of up to 2,000 characters, whose samples must all be 1
     changes: The entries to set or delete
-    stages: The stages, 1 to 20; each adds clients to those of the earlier ones
+    stages: The stages, 1 to 20; each adds clients to those of the earlier ones. They may be omitted if a protection has default stages
+    untried: The targets that may get the value without a canary, such as orders/prod
     stop_when: The thresholds at which the roll-out stops
+  Target:
+    name: The application and its profiles, such as orders/prod,eu, or paths for the clients that read without layers
+    application: The application
+    profiles: The profiles, separated by commas
+    instances: How many live instances can try the value
+    protected: True if a protection requires a canary for the target
+    state: pending, tried, or untried if no instance can try the value
+    covered_by: "What stands in for the canary of an untried target: canary, review, user or first-values"
+    accepted_by: The user who accepted the target without a canary
+  TargetList:
+    items: The targets that the caller may read
+    untried: How many targets are untried, including the omitted ones
+    omitted: How many targets the caller may not read
   Stage:
+    instances: How many instances of each target the stage selects, 1 to 100, instead of a percentage
     percent: The percentage of clients that get the new value, 1 to 100
     labels: Restricts the stage to clients with these labels, such as zone=a,version=3
     for: How long the stage lasts, 1 second to 30 days
@@ -349,7 +367,7 @@ schemas:
     profiles: The instance's profiles, separated by commas
     node: The node that last served the instance
     last_seen: When the instance last had an open request
-    state: current, behind, canary, rejected or gone
+    state: current, behind, canary, rejected, unknown or gone
     reason: Why the instance rejected its configuration
   LayerRollout:
     id: The id of the roll-out
@@ -381,10 +399,11 @@ schemas:
     behind: How many instances have not reported on the latest change
     canary: How many instances get the value of an unfinished roll-out
     rejected: How many instances have rejected their configuration
+    unknown: How many instances have no report, which the cluster may have evicted
   InstanceCountList:
     items: The applications that have connected instances in a profile that the caller may read
     unreachable: The nodes that did not respond, whose instances are not counted
-    truncated: True if a node has more instances than it can report, which is about 25,000
+    truncated: True if a node has more instances than it can report, which is about 30,000
   InstancePage:
     items: The instances, ordered by name
     unreachable: The nodes that did not respond, whose instances may be missing
@@ -407,6 +426,7 @@ schemas:
     id: The id of the roll-out
     state: running, paused, finished, stopped (automatically) or aborted (by an operator)
     reason: Why the roll-out is in this state
+    cause: "Why the roll-out is paused: operator, freeze, protection, no-readers, vanished, untried, health-query or census"
     stage: The number of the current stage
     stage_left: The time until the current stage ends
     stages: The stages, 1 to 20; each adds clients to those of the earlier ones

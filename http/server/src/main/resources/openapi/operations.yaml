@@ -116,7 +116,7 @@ configuration:
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
-    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, If-None-Match, Prefer], answer headers: [ETag, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /spring/<file>:
     {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders-prod.yml, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
@@ -174,7 +174,7 @@ configuration:
   POST /v1/config-rollouts/<id>:pause:
     {id: pauseRollout, does: Pause a roll-out, ask: "/v1/config-rollouts/1:pause", query: [comment, timeout], 200: Rollout}
   POST /v1/config-rollouts/<id>:continue:
-    {id: continueRollout, does: Resume a paused roll-out, ask: "/v1/config-rollouts/1:continue", query: [comment, timeout, emergency], 200: Rollout}
+    {id: continueRollout, does: Resume a paused roll-out, ask: "/v1/config-rollouts/1:continue", query: [comment, timeout, emergency, untried], 200: Rollout}
   POST /v1/config-rollouts/<id>:finish:
     {id: finishRollout, does: Finish a roll-out now and give all clients the new value, ask: "/v1/config-rollouts/1:finish", query: [comment, timeout, emergency], 200: Rollout}
   POST /v1/config-rollouts/<id>:abort:

@@ -80,6 +80,7 @@ parameters:
   timeout: [duration, "How long the request may wait, up to 60s (default 5s)"]
   to: [integer, "The revision to end at"]
   ttl: [duration, "The time to live"]
+  untried: [text, "The targets that may get the value without a canary, such as orders/prod, separated by spaces"]
   emergency: [text, "The reason for overriding protections and freezes; needs `manage config` on the paths"]
   unseal: [boolean, "Allow plain text to replace a secret"]
   until: [time, "Return only entries up to this time"]
@@ -95,6 +96,12 @@ headers:
   Parley-Author: The author of the write, which is recorded in the history
   Parley-Client: The name and labels of the client that reads the configuration, such as web-17,zone=a
   Parley-Session: A random name for this run of the client; a client that sends this header must keep reporting during roll-outs
+  Parley-Verdict: "How the instance is doing with the version in If-None-Match: trying, healthy, rejected or leaving"
+  Parley-Running: The ETag of the last version that the program ran well
+  Parley-Reason: Why the instance rejects the version, percent-encoded
+  Parley-Overrides: The variables for which the program's own environment wins, separated by commas
+  Parley-Uses: The dotted name below which the program reads its values, percent-encoded
+  Parley-Snapshot: With revision, the ETag of the poll whose values are read again in another form
   Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7
   Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait"
   X-Config-Token: A token as Spring Cloud Config clients send it
@@ -114,6 +121,7 @@ answer headers:
   Parley-Root: [text, The root hash of the ledger's Merkle tree]
   Parley-Version: [integer, The number of puts since the object was created]
   (Parley-Filtered): [boolean, "With readable, true if the user may not read the whole range"]
+  (Parley-Stable): [boolean, "With Parley-Verdict, true if the values contain nothing of an unfinished roll-out and may be cached"]
   (Parley-Rollouts): [text, "With Parley-Session, the ids of the roll-outs whose values the response contains, or none"]
   (Preference-Applied): [text, The wait time that the node accepted from the Prefer header]
   (Retry-After): [integer, How many seconds to wait before a retry]
@@ -178,23 +186,25 @@ schemas:
   ConfigChange: {path: text, (value): json, (delete): boolean}
   RolloutChange: {path: text, (value): json, (delete): boolean, (previous): json, (previous_omitted): boolean}
   UnchangedSince: {prefixes: [text], since: integer}
-  DryRun: {paths: [text], (effect): ChangeEffect, (obstacles): [ChangeObstacle]}
+  DryRun: {paths: [text], (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle]}
   ChangeObstacle: {type: text, path: text}
   ChangeEffect: {affected: [ProfileEffect], unaffected: integer, omitted: integer}
   ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text], (values): [ValueChange]}
   ValueChange: {name: text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
+  ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
   ConfigHistory: {revision: integer, items: [ConfigVersion], more: boolean, next: integer or null, (complete_since): integer}
-  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text}
+  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (untried_accepted_by): [text]}
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
   ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
   Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
-  RolloutPlan: {changes: [ConfigChange], stages: [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince}
-  Stage: {(percent): integer, (labels): text, for: duration, (revision): integer, (at): time}
+  RolloutPlan: {changes: [ConfigChange], (stages): [Stage], (untried): [text], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince}
+  Target: {name: text, (application): text, (profiles): text, instances: integer, protected: boolean, state: text, (covered_by): text, (accepted_by): text}
+  TargetList: {items: [Target], untried: integer, omitted: integer}
+  Stage: {(percent): integer, (instances): integer, (labels): text, for: duration, (revision): integer, (at): time}
   StopWhen: {(rejected): NumberOrText, (silent): NumberOrText}
   RolloutClients: {read: integer, applied: integer, rejected: integer, silent: integer, left: integer, vanished: integer}
   RolloutHealth: {status: text, (reason): text}
@@ -205,13 +215,13 @@ schemas:
   ExplainedValue: {name: text, value: json, path: text, hides: [text]}
   PipelineWrite: {revision: integer, at: time, author: text}
   ReadableValues: {revision: integer, values: [ExplainedValue], hidden_layers: [text], (pipeline): PipelineWrite}
-  InstanceCount: {application: text, current: integer, behind: integer, canary: integer, rejected: integer}
+  InstanceCount: {application: text, current: integer, behind: integer, canary: integer, rejected: integer, unknown: integer}
   InstanceCountList: {revision: integer, items: [InstanceCount], unreachable: [text], truncated: boolean, (filtered): boolean}
   InstancePage: {items: [ConfigInstance], unreachable: [text], revision: integer, more: boolean, next: text or null}
   TrialList: {rollouts: [integer]}
   TrialReport: {rollout: NumberOrText, (client): text, session: text, status: text, (reason): text}
   TrialState: {state: text, rejected: boolean, reason: text, interval_ms: integer}
-  Rollout: {id: text, state: text, (reason): text, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json], (review): text, (approved_by): [text], (emergency): text, (emergency_by): text}
+  Rollout: {id: text, state: text, (reason): text, (cause): text, (targets): TargetList, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json], (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (untried_accepted_by): [text]}
   ConfigValues: {"*": json}
   Application: {name: text, profiles: [text]}
   ApplicationList: {revision: integer, applications: [Application], (filtered): boolean}
@@ -230,14 +240,14 @@ schemas:
   ConfigSchemaList: {revision: integer, items: [ConfigSchema], (filtered): boolean}
   ReportPage: {items: [Report], revision: integer, more: boolean, next: text or null, (filtered): boolean}
   RolloutList: {revision: integer, items: [Rollout], (filtered): boolean}
-  ProtectionPolicy: {(approvals): integer, (approvers): [text], (except): [text], (staged): boolean, (min_duration): duration}
-  Protection: {(profile): text, (prefix): text, approvals: integer, approvers: [text], except: [text], staged: boolean, (min_duration): duration, author: text, at: time}
+  ProtectionPolicy: {(approvals): integer, (approvers): [text], (except): [text], (staged): boolean, (min_duration): duration, (stages): [Stage]}
+  Protection: {(profile): text, (prefix): text, approvals: integer, approvers: [text], except: [text], staged: boolean, (min_duration): duration, (stages): [Stage], author: text, at: time}
   ProtectionList: {revision: integer, items: [Protection], (filtered): boolean}
   Freeze: {(profile): text, (prefix): text, comment: text, author: text, at: time}
   FreezeList: {revision: integer, items: [Freeze], (filtered): boolean}
   ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince}
   ReviewChange: {path: text, (value): json, (delete): boolean, (current): json, (current_omitted): boolean}
-  Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (changes): [ReviewChange]}
+  Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (changes): [ReviewChange], (targets): TargetList}
   ReviewList: {revision: integer, items: [Review], (filtered): boolean}
 
   RestartIntensity: {(restarts): integer, (within): duration}

@@ -9,6 +9,7 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
@@ -126,6 +127,10 @@ public final class ConfigProposer {
                     timeout,
                     change.plan(),
                     change.unchanged());
+        }
+
+        public List<Key> paths() {
+            return changes.stream().map(ConfigChange::path).toList();
         }
 
         public Request inStages(RolloutPlan stages) {

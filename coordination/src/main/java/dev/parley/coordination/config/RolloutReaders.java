@@ -9,6 +9,7 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.rollout.TrialStatus;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -28,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class RolloutReaders implements ClientMap.Reader {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long RETRY_MILLIS = 1_000;
+    private static final int COMMANDS_AT_ONCE_MAX = 64;
 
     /** What a client takes in {@link #seen} and {@link #waiting}, besides the characters of its name. */
     private static final int CLIENT_BYTES = 144;
@@ -35,11 +39,15 @@ public final class RolloutReaders implements ClientMap.Reader {
     /** Holds the 10,000 clients that a roll-out counts. Forgetting a client is harmless: its next read is recorded again. */
     private static final long SEEN_BYTES_MAX = MemoryBudget.ROLLOUT_READERS.bytes();
 
-    /** @param session empty for a client that reports only once */
-    private record Seen(long rollout, String client, String session) {}
+    /**
+     * What the names of one command have in common.
+     *
+     * @param target empty for clients that read paths without layers, and below format level 12
+     */
+    private record Group(long rollout, long since, boolean hasSessions, String target, TrialStatus status) {}
 
-    /** What the names of one command have in common. */
-    private record Group(long rollout, long since, boolean hasSessions) {}
+    /** @param session empty for a client that reports only once */
+    private record Seen(long rollout, String client, String session, int target, boolean isHidden) {}
 
     private final Replica replica;
     private final Executor later = CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS);
@@ -59,13 +67,20 @@ public final class RolloutReaders implements ClientMap.Reader {
 
     /** @param session empty for a client that reports only once */
     public void read(long rollout, ConfigClient client, String session, long since) {
+        note(rollout, client, session, since, "", TrialStatus.OFFERED);
+    }
+
+    /** Records that an instance of a target was sent the value, or with {@link TrialStatus#HIDDEN} that the value no longer reaches it. */
+    public void note(long rollout, ConfigClient client, String session, long since, String target, TrialStatus status) {
         if (seenBytes.get() >= SEEN_BYTES_MAX) {
             forget();
         }
-        Seen reader = new Seen(rollout, client.name(), session);
+        boolean isHidden = status == TrialStatus.HIDDEN;
+        Seen reader = new Seen(rollout, client.name(), session, target.hashCode(), isHidden);
         if (seen.add(reader)) {
+            seen.remove(new Seen(rollout, client.name(), session, target.hashCode(), !isHidden));
             seenBytes.addAndGet(CLIENT_BYTES + client.name().length() + session.length());
-            add(new Group(rollout, since, !session.isEmpty()), List.of(reader));
+            add(new Group(rollout, since, !session.isEmpty(), target, status), List.of(reader));
             sendNext();
         }
     }
@@ -81,41 +96,52 @@ public final class RolloutReaders implements ClientMap.Reader {
         waiting.computeIfAbsent(group, absent -> new HashSet<>()).addAll(clients);
     }
 
+    /** Sends one command for each waiting group, so that hundreds of targets do not take turns. */
     private void sendNext() {
-        Group group;
-        List<Seen> clients;
+        Map<Group, List<Seen>> round = new LinkedHashMap<>();
         synchronized (this) {
             if (sending || waiting.isEmpty()) {
                 return;
             }
             sending = true;
-            Map.Entry<Group, Set<Seen>> next = waiting.entrySet().iterator().next();
-            group = next.getKey();
-            Set<Seen> all = next.getValue();
-            clients = all.stream().limit(Limits.LABELS_MAX).toList();
-            clients.forEach(all::remove);
-            if (all.isEmpty()) {
-                waiting.remove(group);
-            }
+            waiting.entrySet().stream()
+                    .limit(COMMANDS_AT_ONCE_MAX)
+                    .forEach(next -> round.put(
+                            next.getKey(),
+                            next.getValue().stream().limit(Limits.LABELS_MAX).toList()));
+            round.forEach((group, clients) -> waiting.computeIfPresent(group, (same, all) -> {
+                clients.forEach(all::remove);
+                return all.isEmpty() ? null : all;
+            }));
         }
-        List<String> names = clients.stream().map(Seen::client).toList();
-        RolloutCommand note = group.hasSessions()
-                ? new RolloutCommand.NoteSessions(
-                        group.rollout(),
-                        group.since(),
-                        names,
-                        clients.stream().map(Seen::session).toList())
-                : new NoteReaders(group.rollout(), group.since(), names);
-        replica.submit(Submission.of(note), TIMEOUT, result -> sent(result, group, clients));
+        var open = new AtomicInteger(round.size());
+        var hasFailed = new AtomicBoolean();
+        round.forEach((group, clients) -> replica.submit(Submission.of(command(group, clients)), TIMEOUT, result -> {
+            if (!(result instanceof Result.Decided)) {
+                add(group, clients);
+                hasFailed.set(true);
+            }
+            if (open.decrementAndGet() > 0) {
+                return;
+            }
+            if (hasFailed.get()) {
+                later.execute(this::done);
+            } else {
+                done();
+            }
+        }));
     }
 
-    private void sent(Result result, Group group, List<Seen> clients) {
-        if (result instanceof Result.Decided) {
-            done();
-        } else {
-            add(group, clients);
-            later.execute(this::done);
+    private static RolloutCommand command(Group group, List<Seen> clients) {
+        List<String> names = clients.stream().map(Seen::client).toList();
+        List<String> sessions = clients.stream().map(Seen::session).toList();
+        if (!group.target().isEmpty()) {
+            return new RolloutCommand.NoteInstances(
+                    group.rollout(), group.since(), group.target(), group.status(), names, sessions);
         }
+        return group.hasSessions()
+                ? new RolloutCommand.NoteSessions(group.rollout(), group.since(), names, sessions)
+                : new NoteReaders(group.rollout(), group.since(), names);
     }
 
     private void done() {

@@ -34,6 +34,7 @@ class ArchitectureTest {
         "dev.parley.store.data..",
         "dev.parley.store.access..",
         "dev.parley.store.rollout..",
+        "dev.parley.store.canary..",
         "dev.parley.store.config..",
         "dev.parley.store.command..",
         "dev.parley.store.view..",

@@ -84,6 +84,7 @@ public sealed interface Command {
                     ProtectionCommand,
                     ReviewCommand,
                     EmergencyOverride,
+                    WithCensus,
                     ProcessCommand,
                     Conditional,
                     WhenMatches {

@@ -22,7 +22,8 @@ public record EmergencyOverride(String reason, Command.ClientCommand command) im
                 || command instanceof ConfigCommand.PutSchema
                 || command instanceof ConfigCommand.DeleteSchema
                 || command instanceof RolloutCommand.ProposeRollout
-                || command instanceof RolloutCommand.SteerRollout;
+                || command instanceof RolloutCommand.SteerRollout
+                || command instanceof RolloutCommand.AcceptUntried;
     }
 
     @Override
@@ -42,7 +43,7 @@ public record EmergencyOverride(String reason, Command.ClientCommand command) im
 
     @Override
     public int sinceLevel() {
-        return EntryCodec.LEVEL_OF_TEAMS;
+        return Math.max(EntryCodec.LEVEL_OF_TEAMS, command.sinceLevel());
     }
 
     @Override

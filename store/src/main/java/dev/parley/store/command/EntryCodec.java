@@ -34,7 +34,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 11;
+    public static final int FORMAT_LEVEL = 12;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -59,6 +59,9 @@ public final class EntryCodec {
 
     /** The level that adds issuers, permissions by profile, protections and reviews. */
     public static final int LEVEL_OF_TEAMS = 11;
+
+    /** The level at which roll-outs know their targets, and a poll carries the report of its instance. */
+    public static final int LEVEL_OF_TARGETS = 12;
 
     public static final int LOWEST_LEVEL = 1;
 

@@ -2,6 +2,7 @@ package dev.parley.store.command;
 
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.QueryResult;
 import java.time.Duration;
 import java.util.List;
@@ -93,6 +94,24 @@ public sealed interface LeaderCommand extends Command.SystemCommand {
         @Override
         public int sinceLevel() {
             return EntryCodec.LEVEL_OF_TRIALS;
+        }
+    }
+
+    /**
+     * Replaces the census of a roll-out.
+     *
+     * @param age of the cluster's clock when the leader began to ask the nodes
+     */
+    @StoredAs(169)
+    record RecordCensus(long epoch, long rollout, Census census, long age) implements LeaderCommand {
+        public RecordCensus {
+            Bounds.notNegative("rollout", rollout);
+            Bounds.notNegative("age", age);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TARGETS;
         }
     }
 }

@@ -25,7 +25,12 @@ public sealed interface ProtectionCommand extends Command.ClientCommand {
     }
 
     @StoredAs(154)
-    record Protect(ProtectedScope.Selection selection, ProtectionPolicy policy) implements ProtectionCommand {}
+    record Protect(ProtectedScope.Selection selection, ProtectionPolicy policy) implements ProtectionCommand {
+        @Override
+        public int sinceLevel() {
+            return policy.defaultStages().isEmpty() ? EntryCodec.LEVEL_OF_TEAMS : EntryCodec.LEVEL_OF_TARGETS;
+        }
+    }
 
     @StoredAs(155)
     record Unprotect(ProtectedScope.Selection selection) implements ProtectionCommand {}

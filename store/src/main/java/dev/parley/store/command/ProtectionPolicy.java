@@ -5,7 +5,6 @@ import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Limits;
-import dev.parley.store.rollout.Audience;
 import dev.parley.store.rollout.RolloutPlan;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,12 +16,26 @@ import java.util.List;
  * @param approverRoles an approver needs one of these roles; if the list is empty, every user who may write the paths can approve
  * @param exemptUsers users whose changes need no approvals
  * @param firstStageMin the minimum duration of a roll-out's first stage; zero if no roll-out is required
+ * @param defaultStages for a review or a roll-out that names none; may be empty
  */
 public record ProtectionPolicy(
-        int approvals, List<String> approverRoles, List<String> exemptUsers, Duration firstStageMin) {
+        int approvals,
+        List<String> approverRoles,
+        List<String> exemptUsers,
+        Duration firstStageMin,
+        List<RolloutPlan.Stage> defaultStages) {
     public static final int THRESHOLD_PERCENT_MAX = 50;
 
+    /** Shares a byte with the number of approvals, so that a policy without default stages has the bytes of format level 11. */
+    private static final int HAS_STAGES = 0x80;
+
+    public ProtectionPolicy(
+            int approvals, List<String> approverRoles, List<String> exemptUsers, Duration firstStageMin) {
+        this(approvals, approverRoles, exemptUsers, firstStageMin, List.of());
+    }
+
     public ProtectionPolicy {
+        defaultStages = Bounds.list("stages", defaultStages, Limits.STAGES_MAX);
         Bounds.within("approvals", approvals, 0, Limits.APPROVALS_REQUIRED_MAX);
         approverRoles = Bounds.list("roles", approverRoles, Limits.LABELS_MAX);
         approverRoles.forEach(Bounds::name);
@@ -38,8 +51,7 @@ public record ProtectionPolicy(
     /** Whether the plan tries the change on some of the clients for long enough, and stops if those clients fail. */
     public boolean accepts(RolloutPlan plan) {
         RolloutPlan.Stage first = plan.stages().getFirst();
-        Audience audience = first.audience();
-        return (audience.percent() < Audience.EVERYBODY || !audience.labels().isEmpty())
+        return !first.audience().isEverybody()
                 && first.length().compareTo(firstStageMin) >= 0
                 && isActive(plan.rejected())
                 && isActive(plan.silent());
@@ -55,14 +67,20 @@ public record ProtectionPolicy(
     }
 
     public void writeTo(BinaryWriter out) {
-        out.u8(approvals).texts(approverRoles).texts(exemptUsers).i64(firstStageMin.toMillis());
+        out.u8(approvals | (defaultStages.isEmpty() ? 0 : HAS_STAGES));
+        out.texts(approverRoles).texts(exemptUsers).i64(firstStageMin.toMillis());
+        if (!defaultStages.isEmpty()) {
+            RolloutPlan.writeStages(out, defaultStages);
+        }
     }
 
     public static ProtectionPolicy read(BinaryReader in) {
+        int first = in.u8();
         return new ProtectionPolicy(
-                in.u8(),
+                first & ~HAS_STAGES,
                 in.list(Limits.LABELS_MAX, in::text),
                 in.list(Limits.LABELS_MAX, in::text),
-                Duration.ofMillis(in.i64()));
+                Duration.ofMillis(in.i64()),
+                (first & HAS_STAGES) != 0 ? RolloutPlan.readStages(in) : List.of());
     }
 }

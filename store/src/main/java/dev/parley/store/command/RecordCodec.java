@@ -10,6 +10,8 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.rollout.TrialStatus;
@@ -50,6 +52,8 @@ final class RecordCodec {
             Map.entry(ProtectedScope.class, ProtectedScope::read),
             Map.entry(ProtectedScope.Selection.class, ProtectedScope.Selection::read),
             Map.entry(ProtectionPolicy.class, ProtectionPolicy::read),
+            Map.entry(Census.class, Census::read),
+            Map.entry(InstanceReport.class, InstanceReport::read),
             Map.entry(HookScope.class, HookScope::read),
             Map.entry(TrialStatus.class, TrialStatus::read),
             Map.entry(QueryResult.class, QueryResult::read),
@@ -130,6 +134,8 @@ final class RecordCodec {
             case ProtectedScope.Selection selection -> selection.writeTo(out);
             case ProtectionPolicy policy -> policy.writeTo(out);
             case RolloutPlan plan -> plan.writeTo(out);
+            case Census census -> census.writeTo(out);
+            case InstanceReport report -> report.writeTo(out);
             case HookScope scope -> scope.writeTo(out);
             case TrialStatus status -> out.u8(status.ordinal());
             case QueryResult result -> result.writeTo(out);

@@ -4,6 +4,7 @@ import dev.parley.store.data.Bounds;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.rollout.TrialStatus;
 import java.util.List;
@@ -157,6 +158,73 @@ public sealed interface RolloutCommand extends Command.ClientCommand {
         @Override
         public Space space() {
             return Space.NONE;
+        }
+    }
+
+    /**
+     * Nodes have sent a roll-out's value to instances that read layers, or have found that the value no longer reaches them.
+     *
+     * @param target the {@linkplain dev.parley.store.rollout.Target#name name} of their target
+     * @param sessions one for each of the {@code clients}; empty for a client that reports only once
+     */
+    @StoredAs(166)
+    record NoteInstances(
+            long rollout, long since, String target, TrialStatus status, List<String> clients, List<String> sessions)
+            implements RolloutCommand {
+        public NoteInstances {
+            Bounds.notNegative("rollout", rollout);
+            Bounds.notNegative("since", since);
+            Bounds.text("target", target);
+            clients = Bounds.list("clients", clients, Limits.LABELS_MAX);
+            sessions = List.copyOf(sessions);
+            Bounds.within("number of sessions", sessions.size(), clients.size(), clients.size());
+            clients.forEach(Bounds::name);
+            sessions.stream().filter(session -> !session.isEmpty()).forEach(Bounds::name);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TARGETS;
+        }
+
+        @Override
+        public Space space() {
+            return Space.NONE;
+        }
+    }
+
+    /** Records the news in one poll of an instance. Applying a report twice is harmless. */
+    @StoredAs(167)
+    record ReportInstance(InstanceReport report) implements RolloutCommand {
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TARGETS;
+        }
+
+        @Override
+        public Space space() {
+            return Space.NONE;
+        }
+    }
+
+    /** Continues a roll-out, and accepts that the named targets get its value without a canary. */
+    @StoredAs(168)
+    record AcceptUntried(long rollout, List<String> targets, String reason) implements RolloutCommand {
+        public AcceptUntried {
+            Bounds.notNegative("rollout", rollout);
+            targets = Bounds.list("untried targets", targets, Limits.LABELS_MAX);
+            targets.forEach(name -> Bounds.text("target", name));
+            Bounds.text("reason", reason);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_TARGETS;
+        }
+
+        @Override
+        public Space space() {
+            return Space.FOR_A_WHILE;
         }
     }
 }

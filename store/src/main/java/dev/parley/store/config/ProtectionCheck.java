@@ -5,6 +5,7 @@ import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.MapView;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.ApplicationSchemas;
@@ -14,6 +15,8 @@ import dev.parley.store.view.Protections;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -28,8 +31,15 @@ public final class ProtectionCheck {
     private final long revision;
     private final List<Key> paths;
     private final BiPredicate<ProtectedScope, Key> covers;
+    private final Optional<StagingExemptions> exemptions;
 
-    private ProtectionCheck(MapView view, long revision, List<Key> paths, BiPredicate<ProtectedScope, Key> covers) {
+    private ProtectionCheck(
+            MapView view,
+            long revision,
+            List<Key> paths,
+            BiPredicate<ProtectedScope, Key> covers,
+            Optional<StagingExemptions> exemptions) {
+        this.exemptions = exemptions;
         this.view = view;
         this.revision = revision;
         this.paths = paths;
@@ -37,22 +47,42 @@ public final class ProtectionCheck {
     }
 
     public static ProtectionCheck ofPaths(MapView view, long revision, List<Key> paths) {
-        return new ProtectionCheck(view, revision, paths, ProtectedScope::covers);
+        return new ProtectionCheck(view, revision, paths, ProtectedScope::covers, Optional.empty());
+    }
+
+    /** This check with the {@link StagingExemptions} that a census proves. */
+    public ProtectionCheck with(Optional<Census> census) {
+        return new ProtectionCheck(
+                view, revision, paths, covers, census.map(taken -> new StagingExemptions(view, revision, taken)));
+    }
+
+    private ProtectionCheck without(List<ProtectedScope> waived) {
+        return new ProtectionCheck(
+                view,
+                revision,
+                paths,
+                (scope, path) -> covers.test(scope, path) && !waived.contains(scope),
+                exemptions);
     }
 
     /** Why the user may not put or delete the schema of a prefix. */
     public static Optional<Outcome> schemaRefusal(MapView view, long revision, Key prefix, String user) {
         var check = new ProtectionCheck(
-                view, revision, List.of(prefix), (scope, schema) -> new SchemaScope(schema).overlaps(scope));
+                view,
+                revision,
+                List.of(prefix),
+                (scope, schema) -> new SchemaScope(schema).overlaps(scope),
+                Optional.empty());
         return check.freezeRefusal().or(() -> check.approvalRefusal(user, 0));
     }
 
     /** Why a proposal may not be made, or may not be committed now. */
-    public static Optional<Outcome> refusal(MapView view, long revision, ConfigProposal proposal) {
+    public static Optional<Outcome> refusal(
+            MapView view, long revision, ConfigProposal proposal, Optional<Census> census) {
         if (proposal.clearance().flatMap(Clearance::emergency).isPresent()) {
             return Optional.empty();
         }
-        ProtectionCheck check = ofPaths(view, revision, proposal.paths());
+        ProtectionCheck check = ofPaths(view, revision, proposal.paths()).with(census);
         return check.freezeRefusal()
                 .or(() -> proposal.clearance().flatMap(check::reviewRefusal))
                 .or(() -> check.approvalRefusal(proposal.author(), approvals(proposal.clearance())))
@@ -69,13 +99,32 @@ public final class ProtectionCheck {
      * approver who leaves the team afterwards does not block it.
      */
     public Optional<Outcome> rolloutRefusal(Rollout rollout) {
+        if (Rollouts.hasTargets(view, rollout.id())) {
+            return without(Rollouts.waivers(view, rollout.id())).unmetRequirement(rollout);
+        }
         return rollout.clearance().flatMap(Clearance::emergency).isPresent()
                 ? Optional.empty()
-                : approvalRefusal(rollout.author(), approvals(rollout.clearance()))
-                        .or(() -> planRefusal(Optional.of(rollout.plan())));
+                : unmetRequirement(rollout);
     }
 
-    /** Whether the first stage of a roll-out of these paths may end only with healthy clients. */
+    private Optional<Outcome> unmetRequirement(Rollout rollout) {
+        return approvalRefusal(rollout.author(), approvals(rollout.clearance()))
+                .or(() -> with(Rollouts.census(view, rollout.id())).planRefusal(Optional.of(rollout.plan())));
+    }
+
+    /** The scopes of the protections that a roll-out does not satisfy. */
+    public List<ProtectedScope> violatedBy(Rollout rollout) {
+        List<ProtectedScope> scopes = matches(paths).map(Match::scope).toList();
+        return scopes.stream()
+                .filter(scope -> without(scopes.stream()
+                                .filter(other -> !other.equals(scope))
+                                .toList())
+                        .unmetRequirement(rollout)
+                        .isPresent())
+                .toList();
+    }
+
+    /** Whether the first stage of a roll-out without targets may end only with healthy clients. */
     public boolean requiresCanaries(Rollout rollout) {
         return rollout.clearance().flatMap(Clearance::emergency).isEmpty()
                 && planRefusal(Optional.empty()).isPresent();
@@ -106,16 +155,34 @@ public final class ProtectionCheck {
 
     /** @param plan empty if all clients are to get the change at once */
     public Optional<Outcome> planRefusal(Optional<RolloutPlan> plan) {
-        // No instance reads an application's schema, so a roll-out of the schema could never collect evidence.
-        List<Key> delivered = paths.stream()
-                .filter(path -> ApplicationSchemas.describedBy(path).isEmpty())
-                .toList();
-        return matches(delivered)
-                .filter(match -> match.policy().requiresRollout()
-                        && plan.filter(match.policy()::accepts).isEmpty())
+        return stagedMatches()
+                .filter(match -> plan.filter(match.policy()::accepts).isEmpty())
                 .findFirst()
                 .map(match -> new Outcome.NeedsRollout(
                         match.path(), match.scope(), match.policy().firstStageMin()));
+    }
+
+    /** The default stages of the protections that require a roll-out. Of several, those with the longest first stage are chosen. */
+    public Optional<List<RolloutPlan.Stage>> defaultStages() {
+        return stagedMatches()
+                .map(match -> match.policy().defaultStages())
+                .filter(stages -> !stages.isEmpty())
+                .max(Comparator.comparing(stages -> stages.getFirst().length()));
+    }
+
+    private Stream<Match> stagedMatches() {
+        return Protections.all(view, revision).stream()
+                .filter(protection -> protection.policy().requiresRollout())
+                .flatMap(protection -> paths.stream()
+                        .filter(path -> covers.test(protection.scope(), path) && needsStages(protection.scope(), path))
+                        .limit(1)
+                        .map(path -> new Match(path, protection.scope(), protection.policy())));
+    }
+
+    /** No instance reads an application's schema, so a roll-out of the schema could never collect evidence. */
+    private boolean needsStages(ProtectedScope scope, Key path) {
+        return ApplicationSchemas.describedBy(path).isEmpty()
+                && exemptions.filter(known -> known.exempts(scope, path)).isEmpty();
     }
 
     List<ProtectionPolicy> policies() {

@@ -106,6 +106,12 @@ public final class Limits {
     /** A value with where it came from. */
     public static final int CONFIG_ENTRY_BYTES_MAX = VALUE_BYTES_MAX + 3 * TEXT_BYTES_MAX;
 
+    /** Targets in the census of one change. */
+    public static final int TARGETS_MAX = 5_000;
+
+    /** Instances of each target that a stage can select by number. */
+    public static final int STAGE_INSTANCES_MAX = 100;
+
     public static final int STAGES_MAX = 20;
     public static final Duration STAGE_MIN = Duration.ofSeconds(1);
     public static final Duration STAGE_MAX = Duration.ofDays(30);

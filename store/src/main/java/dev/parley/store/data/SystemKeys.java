@@ -63,6 +63,8 @@ import java.util.HexFormat;
  *   rollout-outage/ id          8 the age at the end of the last outage during the roll-out
  *   rollout-restart/ id client  a client that may have been restarted after a crash; no content
  *   rollout-verdict/ id         what its health query has returned, see {@link Rollouts#verdict}
+ *   rollout-pick/ id client     how the cluster has corrected the stages for a client, see {@link dev.parley.store.rollout.Pick}
+ *   rollout-part/ id part       what a roll-out, a pending proposal or a review knows about its targets, see {@link dev.parley.store.view.RolloutPart}
  *   config-archive              since when the configuration is archived, and the bounds of its surplus, see {@link ConfigArchive}
  *   config-series/ kind path    which items of a path are archived, see {@link ArchiveSeries}
  *   config-item/ kind path n    one of them
@@ -156,6 +158,8 @@ public final class SystemKeys {
     private static final Bytes ROLLOUT_OUTAGE = Bytes.utf8("rollout-outage/");
     private static final Bytes ROLLOUT_RESTART = Bytes.utf8("rollout-restart/");
     private static final Bytes ROLLOUT_VERDICT = Bytes.utf8("rollout-verdict/");
+    private static final Bytes ROLLOUT_PICK = Bytes.utf8("rollout-pick/");
+    private static final Bytes ROLLOUT_PART = Bytes.utf8("rollout-part/");
     private static final Bytes ROLLOUT_TALLY = Bytes.utf8("rollout-tally/");
     private static final Bytes ROLLOUT_READER = Bytes.utf8("rollout-reader/");
     private static final Bytes QUOTA = Bytes.utf8("quota/");
@@ -301,6 +305,18 @@ public final class SystemKeys {
 
     public static Bytes rolloutRestart(long id, String client) {
         return appended(rolloutRestarts(id), Bytes.utf8(client));
+    }
+
+    public static Bytes rolloutPicks(long id) {
+        return numbered(ROLLOUT_PICK, id);
+    }
+
+    public static Bytes rolloutPick(long id, String client) {
+        return appended(rolloutPicks(id), Bytes.utf8(client));
+    }
+
+    public static Bytes rolloutPart(long id, String part) {
+        return named(numbered(ROLLOUT_PART, id), part);
     }
 
     public static Bytes rolloutTally(long id) {

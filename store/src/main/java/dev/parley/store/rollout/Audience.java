@@ -9,28 +9,44 @@ import dev.parley.store.merkle.Sha256;
 import java.util.List;
 
 /**
- * Which clients a stage of a roll-out adds: so many percent of those that have the labels.
+ * Which clients a stage of a roll-out adds: so many percent of those that have the labels, or a number of instances of each target.
  *
- * @param percent 1 to 100
+ * @param percent 1 to 100; 0 if the stage has a number of {@code instances}, which the cluster {@linkplain Pick picks}
  * @param labels that a client must have, all of them; empty for every client
  */
-public record Audience(int percent, List<String> labels) {
+public record Audience(int percent, List<String> labels, int instances) {
     public static final int EVERYBODY = 100;
 
     public Audience {
-        Bounds.within("percent", percent, 1, EVERYBODY);
+        Bounds.within("instances", instances, 0, Limits.STAGE_INSTANCES_MAX);
+        Bounds.within("percent", percent, instances > 0 ? 0 : 1, instances > 0 ? 0 : EVERYBODY);
         labels = Bounds.list("labels", labels, Limits.LABELS_MAX);
         labels.forEach(label -> Bounds.text("label", label));
     }
 
-    /** A client keeps its place among the hundred for the whole roll-out, so a higher percentage only adds clients. */
+    public Audience(int percent, List<String> labels) {
+        this(percent, labels, 0);
+    }
+
+    public static Audience ofInstances(int instances, List<String> labels) {
+        return new Audience(0, labels, instances);
+    }
+
+    public boolean isEverybody() {
+        return percent == EVERYBODY && labels.isEmpty();
+    }
+
     boolean includes(long rollout, ConfigClient client) {
-        return client.labels().containsAll(labels)
-                && (percent == EVERYBODY || placeOf(rollout, client.name()) < percent);
+        return client.labels().containsAll(labels) && draws(rollout, client.name());
+    }
+
+    /** A client keeps its place among the hundred for the whole roll-out, so a higher percentage only adds clients. */
+    public boolean draws(long rollout, String client) {
+        return percent == EVERYBODY || placeOf(rollout, client) < percent;
     }
 
     /** 0 to 99. Another roll-out begins with other clients. */
-    private static long placeOf(long rollout, String client) {
+    public static long placeOf(long rollout, String client) {
         Bytes hashed = new BinaryWriter(64).i64(rollout).text(client).toBytes();
         byte[] digest = Sha256.begin().digest(hashed.unsafeArray());
         return Long.remainderUnsigned(new BinaryReader(Bytes.wrap(digest)).i64(), EVERYBODY);
@@ -39,9 +55,13 @@ public record Audience(int percent, List<String> labels) {
     void writeTo(BinaryWriter out) {
         out.u8(percent).i32(labels.size());
         labels.forEach(out::text);
+        if (percent == 0) {
+            out.u8(instances);
+        }
     }
 
     static Audience read(BinaryReader in) {
-        return new Audience(in.u8(), in.list(Limits.LABELS_MAX, in::text));
+        int percent = in.u8();
+        return new Audience(percent, in.list(Limits.LABELS_MAX, in::text), percent == 0 ? in.u8() : 0);
     }
 }

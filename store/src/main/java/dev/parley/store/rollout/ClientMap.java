@@ -16,14 +16,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The state as one client sees it: its configuration has the values that roll-outs gave the client, and a revision changed a path only if
  * it changed what the client sees of it. All else is as it is. So whatever reads a state, such as a watch, need not know of roll-outs.
  *
  * @param reader is told when the client is shown a value that others do not see yet
+ * @param withheld the roll-outs whose values the client does not get, although they have reached it
  */
-public record ClientMap(MapView source, ConfigClient client, Reader reader) implements ReadThrough {
+public record ClientMap(MapView source, ConfigClient client, Reader reader, Set<Long> withheld) implements ReadThrough {
+    public ClientMap(MapView source, ConfigClient client, Reader reader) {
+        this(source, client, reader, Set.of());
+    }
+
     /** Who wants to know which clients have a new value. */
     @FunctionalInterface
     public interface Reader {
@@ -41,9 +47,16 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader) impl
         }
         Optional<PathTrail> trail =
                 source.liveAt(Keyspace.CONFIG_TRAIL, key, revision).map(PathTrail::of);
-        trail.flatMap(PathTrail::running).map(PathTrail.Running::passage).ifPresent(passage -> passage.since(client)
-                .ifPresent(since -> reader.read(passage.rollout(), client, since)));
-        return trail.isPresent() ? trail.get().seenBy(client, stable) : stable;
+        if (trail.isEmpty()) {
+            return stable;
+        }
+        Function<PathTrail.Passage, Optional<Long>> sinceOf = passage ->
+                withheld.contains(passage.rollout()) ? Optional.empty() : passage.since(source, client, revision);
+        if (reader != Reader.NOBODY) {
+            trail.get().running().map(PathTrail.Running::passage).ifPresent(passage -> sinceOf.apply(passage)
+                    .ifPresent(since -> reader.read(passage.rollout(), client, since)));
+        }
+        return trail.get().seenBy(sinceOf, stable);
     }
 
     @Override
@@ -113,7 +126,7 @@ public record ClientMap(MapView source, ConfigClient client, Reader reader) impl
 
     /** A watch examines the changes of all paths before it selects its own, so this lookup does not make the client a reader. */
     private boolean isSeen(Key path, long revision) {
-        return new ClientMap(source, client, Reader.NOBODY)
+        return new ClientMap(source, client, Reader.NOBODY, withheld)
                 .at(Keyspace.CONFIG, path, revision)
                 .filter(version -> version.modRevision() == revision)
                 .isPresent();

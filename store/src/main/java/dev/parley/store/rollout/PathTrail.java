@@ -6,12 +6,14 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What roll-outs did to a path since its stable value changed for everybody alike, as it stands in {@link Keyspace#CONFIG_TRAIL}. With the
@@ -33,12 +35,25 @@ public record PathTrail(Optional<Passage> adopted, List<TakenBack> takenBack, Op
             steps = List.copyOf(steps);
         }
 
-        /** The revision that gave the client the new value; empty when none has. */
+        /** The revision at which the stages alone gave the client the new value; empty when none has. */
         public Optional<Long> since(ConfigClient client) {
             return steps.stream()
                     .filter(step -> step.audience().includes(rollout, client))
                     .findFirst()
                     .map(Step::revision);
+        }
+
+        /** As {@link #since(ConfigClient)}, corrected by the cluster's {@link Pick} as of a revision. */
+        public Optional<Long> since(MapView view, ConfigClient client, long revision) {
+            Pick pick = Pick.of(view, rollout, client.name());
+            Optional<Long> picked = Optional.of(pick.revision()).filter(since -> since > 0 && since <= revision);
+            for (int stage = 0; stage < steps.size(); stage++) {
+                Step step = steps.get(stage);
+                if (!pick.skips(stage) && step.audience().includes(rollout, client)) {
+                    return Optional.of(Math.min(step.revision(), picked.orElse(Long.MAX_VALUE)));
+                }
+            }
+            return picked;
         }
 
         public Passage with(Step next) {
@@ -81,19 +96,19 @@ public record PathTrail(Optional<Passage> adopted, List<TakenBack> takenBack, Op
     /**
      * What the client sees of the path. The version's revision is the last one at which that changed.
      *
+     * @param sinceOf gives the revision at which a roll-out reached the client, if it did
      * @param stable what those see who name no client
      */
-    public Optional<Version> seenBy(ConfigClient client, Optional<Version> stable) {
-        Optional<Version> seen = adopted.flatMap(passage -> passage.since(client))
-                .map(since -> hadSince(stable, since))
-                .or(() -> stable);
+    public Optional<Version> seenBy(Function<Passage, Optional<Long>> sinceOf, Optional<Version> stable) {
+        Optional<Version> seen =
+                adopted.flatMap(sinceOf).map(since -> hadSince(stable, since)).or(() -> stable);
         for (TakenBack former : takenBack) {
-            if (former.passage().since(client).isPresent()) {
+            if (sinceOf.apply(former.passage()).isPresent()) {
                 seen = Optional.of(givenBack(seen, former.revision()));
             }
         }
         Optional<Version> before = seen;
-        return running.flatMap(run -> run.passage().since(client).map(since -> run.version(before, since)))
+        return running.flatMap(run -> sinceOf.apply(run.passage()).map(since -> run.version(before, since)))
                 .or(() -> before);
     }
 

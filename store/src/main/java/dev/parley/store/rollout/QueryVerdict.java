@@ -39,10 +39,6 @@ public record QueryVerdict(QueryResult latest, long age, int failuresInARow, Opt
                         result, resultAge, failuresInARow + 1, Optional.of(new Failure(resultAge, result.detail())));
     }
 
-    public boolean isChangedBy(QueryResult result) {
-        return equals(NONE) || result.kind() != latest.kind() || result.kind() == QueryResult.Kind.FAILING;
-    }
-
     /** Why a stage may not end now; empty if it may. */
     public Optional<String> objection(long nowAge) {
         if (latest.kind() != QueryResult.Kind.PASSING) {

@@ -66,11 +66,7 @@ public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold sile
     public void writeTo(BinaryWriter out) {
         // Every plan has a stage, so a count of 0 can announce the query without changing the bytes of older plans.
         healthQuery.ifPresent(query -> out.i32(0).text(query));
-        out.i32(stages.size());
-        for (Stage stage : stages) {
-            stage.audience().writeTo(out);
-            out.i64(stage.length().toMillis());
-        }
+        writeStages(out, stages);
         rejected.writeTo(out);
         silent.writeTo(out);
     }
@@ -85,7 +81,20 @@ public record RolloutPlan(List<Stage> stages, Threshold rejected, Threshold sile
         return new RolloutPlan(stages, Threshold.read(in), Threshold.read(in), healthQuery);
     }
 
-    private static List<Stage> readStages(BinaryReader in) {
+    /** Whether a stage selects a number of instances, which needs a census. */
+    public boolean countsInstances() {
+        return stages.stream().anyMatch(stage -> stage.audience().instances() > 0);
+    }
+
+    public static void writeStages(BinaryWriter out, List<Stage> stages) {
+        out.i32(stages.size());
+        for (Stage stage : stages) {
+            stage.audience().writeTo(out);
+            out.i64(stage.length().toMillis());
+        }
+    }
+
+    public static List<Stage> readStages(BinaryReader in) {
         return in.list(Limits.STAGES_MAX, () -> new Stage(Audience.read(in), Duration.ofMillis(in.i64())));
     }
 }

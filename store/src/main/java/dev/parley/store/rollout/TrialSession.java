@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param replacedAge when another session appeared under the same name, unless this one has reported since
  * @param vanished whether the session gave no verdict at the end of a stage, and has reported nothing new since
  * @param firstHealthyAge when the session first reported that it was healthy; always empty below format level 10
+ * @param target the {@linkplain Target#name name} of the session's target; empty unless a node has seen the session read layers
  */
 public record TrialSession(
         String id,
@@ -20,13 +21,16 @@ public record TrialSession(
         long heardAge,
         Optional<Long> replacedAge,
         boolean vanished,
-        Optional<Long> firstHealthyAge) {
-    // Both flags share one stored byte, so a session without firstHealthyAge has the bytes of format level 9.
+        Optional<Long> firstHealthyAge,
+        String target) {
+    // The flags share one stored byte, so a session without firstHealthyAge has the bytes of format level 9.
     private static final int VANISHED = 1;
     private static final int HAS_BEEN_HEALTHY = 2;
+    private static final int HAS_TARGET = 4;
 
     public static TrialSession begin(String id, TrialStatus status, long age) {
-        return new TrialSession(id, status, age, age, Optional.empty(), false, Optional.empty());
+        TrialStatus first = status == TrialStatus.RETRYING ? TrialStatus.TRYING : status;
+        return new TrialSession(id, first, age, age, Optional.empty(), false, Optional.empty(), "");
     }
 
     /** Whether the instance was still healthy when the time of the stage was over. */
@@ -36,7 +40,7 @@ public record TrialSession(
 
     /** Whether further reports are expected. */
     public boolean isOpen() {
-        return !status.isFinal() && !vanished;
+        return !status.isFinal() && status != TrialStatus.HIDDEN && !vanished;
     }
 
     /** A report can be overtaken by a later one that went through another node, and then it changes nothing. */
@@ -44,35 +48,48 @@ public record TrialSession(
         boolean overtaken = status.isFinal()
                 || reported == TrialStatus.OFFERED
                 || (age < heardAge && status != TrialStatus.OFFERED && !reported.isFinal());
+        if (overtaken) {
+            return this;
+        }
+        TrialStatus next = reported == TrialStatus.RETRYING ? TrialStatus.TRYING : reported;
         // An instance that never reaches a verdict would otherwise hold the stage again after each "continue".
-        boolean isStillStuck = vanished && status == TrialStatus.TRYING && reported == TrialStatus.TRYING;
-        return overtaken
-                ? this
-                : new TrialSession(id, reported, begunAge, age, Optional.empty(), isStillStuck, firstHealthyAge);
+        boolean isStillStuck = vanished && status == TrialStatus.TRYING && next == TrialStatus.TRYING;
+        boolean losesTime = reported == TrialStatus.RETRYING || reported == TrialStatus.HIDDEN;
+        Optional<Long> healthyAge = losesTime ? Optional.empty() : firstHealthyAge;
+        return new TrialSession(id, next, begunAge, age, Optional.empty(), isStillStuck, healthyAge, target);
+    }
+
+    public TrialSession withTarget(String name) {
+        return new TrialSession(id, status, begunAge, heardAge, replacedAge, vanished, firstHealthyAge, name);
     }
 
     public TrialSession asReplaced(long age) {
-        return status.isFinal() || replacedAge.isPresent()
+        return status.isFinal() || status == TrialStatus.HIDDEN || replacedAge.isPresent()
                 ? this
-                : new TrialSession(id, status, begunAge, heardAge, Optional.of(age), vanished, firstHealthyAge);
+                : new TrialSession(id, status, begunAge, heardAge, Optional.of(age), vanished, firstHealthyAge, target);
     }
 
     public TrialSession asVanished() {
-        return new TrialSession(id, status, begunAge, heardAge, replacedAge, true, firstHealthyAge);
+        return new TrialSession(id, status, begunAge, heardAge, replacedAge, true, firstHealthyAge, target);
     }
 
     /** Records the time of the last report if that report was the first healthy one. */
     public TrialSession withFirstHealthyAge() {
         return status == TrialStatus.HEALTHY && firstHealthyAge.isEmpty()
-                ? new TrialSession(id, status, begunAge, heardAge, replacedAge, vanished, Optional.of(heardAge))
+                ? new TrialSession(id, status, begunAge, heardAge, replacedAge, vanished, Optional.of(heardAge), target)
                 : this;
     }
 
     public void writeTo(BinaryWriter out) {
         out.text(id).u8(status.ordinal()).i64(begunAge).i64(heardAge).flag(replacedAge.isPresent());
         replacedAge.ifPresent(out::i64);
-        out.u8((vanished ? VANISHED : 0) | (firstHealthyAge.isPresent() ? HAS_BEEN_HEALTHY : 0));
+        out.u8((vanished ? VANISHED : 0)
+                | (firstHealthyAge.isPresent() ? HAS_BEEN_HEALTHY : 0)
+                | (target.isEmpty() ? 0 : HAS_TARGET));
         firstHealthyAge.ifPresent(out::i64);
+        if (!target.isEmpty()) {
+            out.text(target);
+        }
     }
 
     public static TrialSession read(BinaryReader in) {
@@ -83,6 +100,8 @@ public record TrialSession(
         Optional<Long> replacedAge = in.flag() ? Optional.of(in.i64()) : Optional.empty();
         int flags = in.u8();
         Optional<Long> firstHealthyAge = (flags & HAS_BEEN_HEALTHY) != 0 ? Optional.of(in.i64()) : Optional.empty();
-        return new TrialSession(id, status, begunAge, heardAge, replacedAge, (flags & VANISHED) != 0, firstHealthyAge);
+        String target = (flags & HAS_TARGET) != 0 ? in.text() : "";
+        return new TrialSession(
+                id, status, begunAge, heardAge, replacedAge, (flags & VANISHED) != 0, firstHealthyAge, target);
     }
 }

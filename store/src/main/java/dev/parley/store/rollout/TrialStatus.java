@@ -12,7 +12,11 @@ public enum TrialStatus {
     HEALTHY,
     REJECTED,
     /** The instance has stopped in an orderly way. */
-    LEFT;
+    LEFT,
+    /** The value no longer reaches the program, or only in part, so whatever the session has reported is no evidence. */
+    HIDDEN,
+    /** Occurs only in reports: as {@link #TRYING}, after a failure that was blamed on another change. The session's time starts again. */
+    RETRYING;
 
     public boolean isFinal() {
         return this == REJECTED || this == LEFT;

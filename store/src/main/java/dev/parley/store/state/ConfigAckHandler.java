@@ -12,6 +12,7 @@ import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
+import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.view.ConfigAck;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +30,6 @@ final class ConfigAckHandler {
         if (report.revision() > run.revision()) {
             return new Outcome.RevisionAhead(run.revision());
         }
-        Key key = keyOf(report.client(), report.scope());
-        Optional<Live> former = run.map().liveAt(Keyspace.CONFIG_ACK, key, run.revision());
         ConfigAck ack = new ConfigAck(
                 report.client(),
                 report.scope(),
@@ -39,9 +38,35 @@ final class ConfigAckHandler {
                 report.reason(),
                 run.node(),
                 run.atMillis());
-        if (former.map(ConfigAck::of).filter(ack::saysTheSameAs).isPresent()) {
-            return new Outcome.ConfigReported(former.get().modRevision(), false);
+        Optional<Live> former = run.map().liveAt(Keyspace.CONFIG_ACK, keyOf(ack.client(), ack.scope()), run.revision());
+        if (!store(run, author, ack, former)) {
+            return new Outcome.ConfigReported(former.orElseThrow().modRevision(), false);
         }
+        long reported = run.revision();
+        RolloutReports.reported(run, ack);
+        return new Outcome.ConfigReported(reported, former.isEmpty());
+    }
+
+    /** Records the layers of a poll. They do not count for roll-outs, because the poll names its roll-outs itself. */
+    static void record(BatchContext run, String author, InstanceReport report) {
+        if (report.revision() > run.revision()) {
+            return;
+        }
+        for (String layer : report.layers()) {
+            ConfigScope scope = ConfigScope.prefix(Bytes.utf8(layer));
+            String reason = report.isApplied() ? "" : report.reason();
+            var ack = new ConfigAck(
+                    report.client(), scope, report.revision(), report.isApplied(), reason, run.node(), run.atMillis());
+            store(run, author, ack, run.map().liveAt(Keyspace.CONFIG_ACK, keyOf(ack.client(), scope), run.revision()));
+        }
+    }
+
+    /** @return false if the client has said the same before */
+    private static boolean store(BatchContext run, String author, ConfigAck ack, Optional<Live> former) {
+        if (former.map(ConfigAck::of).filter(ack::saysTheSameAs).isPresent()) {
+            return false;
+        }
+        Key key = keyOf(ack.client(), ack.scope());
         List<Change> changes = new ArrayList<>(List.of(new Change(Keyspace.CONFIG_ACK, key)));
         former.ifPresent(live -> run.map().removeCell(SystemKeys.configAck(live.modRevision(), key)));
         if (former.isEmpty()) {
@@ -50,9 +75,7 @@ final class ConfigAckHandler {
         run.put(Keyspace.CONFIG_ACK, key, "", ack.encode());
         run.map().putCell(SystemKeys.configAck(run.nextRevision(), key), Bytes.EMPTY);
         run.commit(author, changes);
-        long reported = run.revision();
-        RolloutReports.reported(run, ack);
-        return new Outcome.ConfigReported(reported, former.isEmpty());
+        return true;
     }
 
     /** Counts one more. @return what was forgotten for it */

@@ -17,6 +17,7 @@ import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.Clearance;
@@ -28,6 +29,8 @@ import dev.parley.store.view.ConfigProposals;
 import dev.parley.store.view.ConfigSchemas;
 import dev.parley.store.view.Locks;
 import dev.parley.store.view.Members;
+import dev.parley.store.view.RolloutPart;
+import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,12 +131,15 @@ final class ConfigHandler {
                 plan,
                 unchanged,
                 clearance);
-        Optional<Outcome> refusal = refusal(run, proposal)
+        Optional<Census> census = CanaryHandler.censusOf(run, submission, clearance);
+        Optional<Outcome> refusal = refusal(run, proposal, census)
+                .or(() -> CanaryHandler.acceptanceRefusal(run, submission, proposal))
                 .or(() -> roomRefusal(run))
                 .or(() -> outdatedCheck(run, proposal, checkedRevision));
         if (refusal.isPresent()) {
             return refusal.get();
         }
+        census.ifPresent(taken -> CanaryHandler.proposed(run, submission, proposal, taken));
         List<Change> changes = new ArrayList<>(List.of(changeOf(proposal)));
         forgetOldest(run, changes);
         changes.addAll(ReviewHandler.proposed(run, proposal));
@@ -197,7 +203,7 @@ final class ConfigHandler {
 
     private static void count(BatchContext run, ConfigProposal voted) {
         if (voted.hasQuorum()) {
-            Optional<Outcome> refusal = refusal(run, voted)
+            Optional<Outcome> refusal = refusal(run, voted, Rollouts.census(run.map(), voted.id()))
                     .or(() -> Locks.fenceRefusal(run.map(), voted.fences()))
                     .or(() -> schemaRefusal(run, voted))
                     .or(() -> outdatedCheck(run, voted, voted.id()));
@@ -278,6 +284,9 @@ final class ConfigHandler {
                     .flatMap(Clearance::emergency)
                     .ifPresent(emergency -> ProtectionEvents.emergency(run, emergency, proposal.paths()));
         }
+        if (!(verdict instanceof Verdict.Committed) || proposal.plan().isEmpty()) {
+            RolloutPart.removeAll(run.map(), proposal.id());
+        }
         ConfigProposals.put(run.map(), ended, run.nextRevision());
         ConfigRevisions.commit(run, proposal.author(), changes);
     }
@@ -288,8 +297,8 @@ final class ConfigHandler {
 
     // -- conditions -----------------------------------------------------------------------------------------------
 
-    private static Optional<Outcome> refusal(BatchContext run, ConfigProposal proposal) {
-        return ProtectionCheck.refusal(run.map(), run.revision(), proposal)
+    private static Optional<Outcome> refusal(BatchContext run, ConfigProposal proposal, Optional<Census> census) {
+        return ProtectionCheck.refusal(run.map(), run.revision(), proposal, census)
                 .or(() -> ConfigConditions.of(proposal).refusal(run.map(), run.revision()));
     }
 }

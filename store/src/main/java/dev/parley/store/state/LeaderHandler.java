@@ -30,6 +30,7 @@ final class LeaderHandler {
             case LeaderCommand.ExpireLease expire -> LeaseHandler.expire(run, author, expire);
             case LeaderCommand.CheckpointLeases checkpoint -> LeaseHandler.checkpoint(run, checkpoint);
             case LeaderCommand.HookNotified notified -> HookHandler.notified(run, notified);
+            case LeaderCommand.RecordCensus census -> CanaryHandler.recordCensus(run, census);
             case LeaderCommand.CountQuotas count -> QuotaHandler.count(run);
             case LeaderCommand.RecordQueryResult result -> RolloutHandler.recordQueryResult(run, result);
         };

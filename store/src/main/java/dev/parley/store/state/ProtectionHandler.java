@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.canary.PauseCause;
 import dev.parley.store.command.EmergencyOverride;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectedScope;
@@ -80,6 +81,7 @@ final class ProtectionHandler {
                 rollout -> ProtectionCheck.ofPaths(run.map(), run.revision(), rollout.paths())
                         .rolloutRefusal(rollout)
                         .isPresent(),
+                PauseCause.PROTECTION,
                 "it does not satisfy a new protection; abort it and request the change again");
         return ACKNOWLEDGED;
     }
@@ -90,7 +92,10 @@ final class ProtectionHandler {
         }
         store(scope -> new Protections.Freeze(scope, comment, author, run.atMillis()));
         announce("config_frozen", comment);
-        pauseRollouts(rollout -> true, "the configuration was frozen; continue after the freeze, or abort");
+        pauseRollouts(
+                rollout -> true,
+                PauseCause.FREEZE,
+                "the configuration was frozen; continue after the freeze, or abort");
         return ACKNOWLEDGED;
     }
 
@@ -109,12 +114,12 @@ final class ProtectionHandler {
         run.commit(author, written);
     }
 
-    private void pauseRollouts(Predicate<Rollout> isForbidden, String reason) {
+    private void pauseRollouts(Predicate<Rollout> isForbidden, PauseCause cause, String reason) {
         for (long id : Rollouts.underWay(run.map())) {
             Rollout rollout = Rollouts.find(run.map(), id).orElseThrow();
             if (scopes.stream().anyMatch(scope -> rollout.paths().stream().anyMatch(scope::covers))
                     && isForbidden.test(rollout)) {
-                RolloutHandler.pause(run, rollout, reason);
+                RolloutHandler.pause(run, rollout, Optional.of(cause), reason);
             }
         }
     }

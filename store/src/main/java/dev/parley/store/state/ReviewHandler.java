@@ -6,6 +6,7 @@ import dev.parley.store.command.ConfigCommand.ProposeChecked;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.Submission;
+import dev.parley.store.command.WithCensus;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
@@ -14,11 +15,13 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.Version;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
+import dev.parley.store.view.RolloutPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +37,12 @@ final class ReviewHandler {
 
     static Outcome decide(BatchContext run, Submission submission, ReviewCommand command) {
         String user = submission.user();
+        Optional<Census> census = WithCensus.of(submission).map(WithCensus::census);
         return switch (command) {
             case ReviewCommand.OpenReview(ProposeChecked change) ->
-                openingRefusal(run, change).or(() -> makeRoom(run, user)).orElseGet(() -> open(run, user, change));
+                openingRefusal(run, change, census)
+                        .or(() -> makeRoom(run, user))
+                        .orElseGet(() -> open(run, user, change, census));
             case ReviewCommand.ApproveReview approve ->
                 withReview(run, approve.review(), check -> check.approvalRefusal(user)
                         .orElseGet(() -> approve(run, submission, check, approve)));
@@ -53,7 +59,7 @@ final class ReviewHandler {
     }
 
     /** A review cannot be edited, so a change that would fail after its approval is refused now. A freeze may be over by then. */
-    private static Optional<Outcome> openingRefusal(BatchContext run, ProposeChecked change) {
+    private static Optional<Outcome> openingRefusal(BatchContext run, ProposeChecked change, Optional<Census> census) {
         if (!run.enforcesRights()) {
             return Optional.of(new Outcome.NotEnforced());
         }
@@ -68,6 +74,7 @@ final class ReviewHandler {
                 change.unchanged(),
                 change.plan().isPresent());
         return ProtectionCheck.ofPaths(run.map(), run.revision(), proposal.paths())
+                .with(census)
                 .planRefusal(change.plan())
                 .or(() -> conditions.refusal(run.map(), run.revision()));
     }
@@ -97,9 +104,10 @@ final class ReviewHandler {
         return Optional.of(new Outcome.LimitReached(limit, reviews.size()));
     }
 
-    private static Outcome open(BatchContext run, String author, ProposeChecked change) {
+    private static Outcome open(BatchContext run, String author, ProposeChecked change, Optional<Census> census) {
         var review = new Review(run.nextRevision(), author, run.atMillis(), List.of(), 0, new Review.Status.Open());
         List<Change> written = new ArrayList<>(forgetOldest(run));
+        census.ifPresent(taken -> RolloutPart.CENSUS.write(run.map(), review.id(), taken.withoutSamples()::writeTo));
         written.add(put(run, review));
         written.add(put(run, Reviews.changeKeyOf(review.id()), Reviews.encode(change)));
         run.commit(author, written);
@@ -113,6 +121,7 @@ final class ReviewHandler {
             return List.of();
         }
         Review oldest = kept.stream().filter(Review::isClosed).findFirst().orElseThrow();
+        RolloutPart.removeAll(run.map(), oldest.id());
         List<Key> keys = List.of(Reviews.keyOf(oldest.id()), Reviews.changeKeyOf(oldest.id()));
         keys.forEach(key -> run.map().put(Keyspace.CONFIG_REVIEW, key, new Version.Tombstone(run.nextRevision())));
         return keys.stream().map(key -> new Change(Keyspace.CONFIG_REVIEW, key)).toList();

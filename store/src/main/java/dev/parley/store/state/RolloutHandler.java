@@ -1,7 +1,10 @@
 package dev.parley.store.state;
 
+import dev.parley.store.canary.PauseCause;
+import dev.parley.store.canary.QueryCoverage;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
@@ -17,13 +20,13 @@ import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
+import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.PathTrail;
 import dev.parley.store.rollout.PathTrail.Passage;
 import dev.parley.store.rollout.PathTrail.Running;
 import dev.parley.store.rollout.PathTrail.Step;
 import dev.parley.store.rollout.QueryVerdict;
 import dev.parley.store.rollout.RolloutPlan;
-import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterEvents.Field;
@@ -32,6 +35,7 @@ import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollout.Begun;
 import dev.parley.store.view.Rollout.State;
+import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +58,18 @@ final class RolloutHandler {
         return switch (command) {
             case RolloutCommand.ProposeRollout(ConfigCommand.Propose proposal, RolloutPlan plan) ->
                 ConfigHandler.propose(run, submission, proposal, Optional.of(plan), Optional.empty());
-            case RolloutCommand.SteerRollout steer -> steer(run, steer, ProtectionHandler.emergencyOf(submission));
+            case RolloutCommand.SteerRollout steer -> steer(run, submission, steer, List.of());
+            case RolloutCommand.AcceptUntried(long id, List<String> targets, String reason) ->
+                steer(
+                        run,
+                        submission,
+                        new RolloutCommand.SteerRollout(id, RolloutCommand.Wish.CONTINUE, reason),
+                        targets);
+            case RolloutCommand.NoteInstances note -> TrialHandler.note(run, note);
+            case RolloutCommand.ReportInstance(InstanceReport report) -> {
+                ConfigAckHandler.record(run, submission.author(), report);
+                yield TrialHandler.report(run, report);
+            }
             case RolloutCommand.NoteReaders note -> RolloutReports.note(run, note);
             case RolloutCommand.NoteSessions note -> TrialHandler.note(run, note);
             case RolloutCommand.ReportTrial report -> TrialHandler.report(run, report);
@@ -100,7 +115,7 @@ final class RolloutHandler {
                         revision,
                         proposal.clearance())
                 .withStage(new Begun(revision, run.atMillis()), ClusterClock.ageMillis(run.map(), run.atMillis()));
-        written.addAll(put(run, rollout));
+        written.addAll(put(run, CanaryHandler.begin(run, rollout)));
         Rollouts.putUnderWay(run.map(), Stream.concat(Rollouts.underWay(run.map()).stream(), Stream.of(rollout.id())));
         forgetOldest(run, written);
         return written;
@@ -172,8 +187,10 @@ final class RolloutHandler {
 
     // -- how it goes on -------------------------------------------------------------------------------------------
 
+    /** @param untried the names of the targets that the user accepts without a canary */
     private static Outcome steer(
-            BatchContext run, RolloutCommand.SteerRollout steer, Optional<Clearance.Emergency> emergency) {
+            BatchContext run, Submission submission, RolloutCommand.SteerRollout steer, List<String> untried) {
+        Optional<Clearance.Emergency> emergency = ProtectionHandler.emergencyOf(submission);
         Optional<Rollout> found = Rollouts.find(run.map(), steer.rollout());
         if (found.isEmpty()) {
             return new Outcome.RolloutUnknown(steer.rollout());
@@ -182,17 +199,23 @@ final class RolloutHandler {
         if (!rollout.isUnderWay()) {
             return new Outcome.Superseded("roll-out " + rollout.id() + " has ended already");
         }
+        Optional<Outcome> refusal = emergency.isPresent()
+                ? Optional.empty()
+                : protectionRefusal(run, rollout, steer.wish())
+                        .or(() -> CanaryHandler.acceptanceRefusal(run, found.get(), submission, untried));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         if (emergency.isPresent()) {
             rollout = rollout.with(emergency.get());
             ProtectionEvents.emergency(run, emergency.get(), rollout.paths());
-        } else {
-            Optional<Outcome> refusal = protectionRefusal(run, rollout, steer.wish());
-            if (refusal.isPresent()) {
-                return refusal.get();
-            }
+        }
+        rollout = CanaryHandler.override(run, rollout, submission, untried);
+        if (!untried.isEmpty() && rollout.state() == State.RUNNING) {
+            extendStage(run, rollout, rollout.due() - ClusterClock.ageMillis(run.map())); // only stores the acceptance
         }
         switch (steer.wish()) {
-            case PAUSE -> pause(run, rollout, steer.reason());
+            case PAUSE -> pause(run, rollout, Optional.of(PauseCause.OPERATOR), steer.reason());
             case CONTINUE -> goOn(run, rollout);
             case FINISH -> finish(run, rollout, steer.reason());
             case ABORT -> takeBack(run, rollout, State.ABORTED, steer.reason());
@@ -206,14 +229,18 @@ final class RolloutHandler {
             case PAUSE, ABORT -> Optional.empty();
             case CONTINUE -> check.freezeRefusal().or(() -> check.rolloutRefusal(rollout));
             case FINISH ->
-                check.freezeRefusal()
-                        .or(() -> check.rolloutRefusal(rollout))
-                        .or(() -> check.planRefusal(Optional.empty()));
+                check.freezeRefusal().or(() -> check.rolloutRefusal(rollout)).or(() -> check.with(
+                                Rollouts.census(run.map(), rollout.id()))
+                        .planRefusal(Optional.empty()));
         };
     }
 
-    static void pause(BatchContext run, Rollout rollout, String reason) {
+    static void pause(BatchContext run, Rollout rollout, Optional<PauseCause> cause, String reason) {
         if (rollout.state() == State.RUNNING) {
+            cause.filter(known -> run.formatLevel() >= EntryCodec.LEVEL_OF_TARGETS)
+                    .ifPresentOrElse(
+                            known -> known.store(run.map(), rollout.id()),
+                            () -> RolloutPart.CAUSE.remove(run.map(), rollout.id()));
             long left = Math.max(0, rollout.due() - ClusterClock.ageMillis(run.map(), run.atMillis()));
             change(run, "rollout_paused", rollout.in(State.PAUSED, left, reason, run.atMillis(), run.nextRevision()));
         }
@@ -222,25 +249,9 @@ final class RolloutHandler {
     private static void goOn(BatchContext run, Rollout rollout) {
         if (rollout.state() == State.PAUSED) {
             long due = ClusterClock.ageMillis(run.map(), run.atMillis()) + rollout.due();
-            due = Math.max(due, endOfReplacementsTrial(run, rollout));
+            due = Math.max(due, LegacyStageReview.endOfReplacementsTrial(run, rollout));
             change(run, "rollout_continued", rollout.in(State.RUNNING, due, "", run.atMillis(), run.nextRevision()));
         }
-    }
-
-    /** If a stage has paused for a lack of instances, those that were started since must run the value for the stage's whole time. */
-    private static long endOfReplacementsTrial(BatchContext run, Rollout rollout) {
-        long[] end = {0};
-        if (SystemKeys.number(run.map(), SystemKeys.rolloutUnread(rollout.id()), 0)
-                >= rollout.begun().size()) {
-            long length = rollout.currentStage().length().toMillis();
-            Rollouts.readers(run.map(), rollout.id(), reader -> {
-                reader.sessions().stream()
-                        .filter(TrialSession::isOpen)
-                        .forEach(session -> end[0] = Math.max(end[0], session.begunAge() + length));
-                return true;
-            });
-        }
-        return end[0];
     }
 
     private static void change(BatchContext run, String event, Rollout changed) {
@@ -253,38 +264,29 @@ final class RolloutHandler {
     static void tick(BatchContext run) {
         for (long id : Rollouts.underWay(run.map())) {
             Rollout rollout = Rollouts.find(run.map(), id).orElseThrow();
-            if (rollout.isDue(ClusterClock.ageMillis(run.map()))) {
-                endStage(run, rollout);
+            if (!rollout.isDue(ClusterClock.ageMillis(run.map()))) {
+                continue;
+            }
+            if (Rollouts.hasTargets(run.map(), id)) {
+                CanaryHandler.endStage(run, rollout);
+            } else {
+                LegacyStageReview.endStage(run, rollout);
             }
         }
     }
 
-    private static void endStage(BatchContext run, Rollout rollout) {
-        StageReview review = new StageReview(run, rollout);
-        StageReview.Decision decision = review.decide();
-        if (decision.action() != StageReview.Action.WAIT) {
-            review.vanished().forEach(reader -> Rollouts.putReader(run.map(), rollout.id(), reader));
+    /** Begins the next stage, or finishes the roll-out after its last one. */
+    static void advance(BatchContext run, Rollout rollout) {
+        if (rollout.isLastStage()) {
+            finish(run, rollout, "");
+        } else {
+            nextStage(run, rollout);
         }
-        switch (decision.action()) {
-            case WAIT -> {}
-            case EXTEND -> extendStage(run, rollout, review.missingMillis());
-            case STOP -> takeBack(run, rollout, State.STOPPED, decision.reason());
-            case PAUSE -> pause(run, rollout, decision.reason());
-            case PAUSE_ONCE -> {
-                SystemKeys.putNumber(
-                        run.map(),
-                        SystemKeys.rolloutUnread(rollout.id()),
-                        rollout.begun().size());
-                pause(run, rollout, decision.reason());
-            }
-            case PASS -> {
-                if (rollout.isLastStage()) {
-                    finish(run, rollout, "");
-                } else {
-                    nextStage(run, rollout);
-                }
-            }
-        }
+    }
+
+    /** Commits a revision that rewrites the trails unchanged, which makes waiting clients notice their new picks. */
+    static void announcePicks(BatchContext run, Rollout rollout) {
+        run.commit(rollout.author(), putTrails(run, rollout, UnaryOperator.identity()));
     }
 
     /** Gives the current stage this much time from now on. */
@@ -299,6 +301,9 @@ final class RolloutHandler {
         Rollouts.find(run.map(), command.rollout()).filter(Rollout::isUnderWay).ifPresent(rollout -> {
             QueryVerdict verdict = Rollouts.verdict(run.map(), rollout.id()).after(command.result(), command.age());
             run.map().putCell(SystemKeys.rolloutVerdict(rollout.id()), verdict.encode());
+            QueryCoverage.of(run.map(), rollout.id())
+                    .ifPresent(coverage ->
+                            coverage.after(command.result(), command.age()).store(run.map(), rollout.id()));
             if (verdict.failuresInARow() >= QueryVerdict.FAILURES_TO_STOP) {
                 String reason = "the health query "
                         + rollout.plan().healthQuery().orElse("") + " failed " + verdict.failuresInARow()
@@ -316,6 +321,7 @@ final class RolloutHandler {
         List<Change> written = putTrails(run, rollout, trail -> trail.next(step));
         Rollout next = rollout.withStage(
                 new Begun(revision, run.atMillis()), ClusterClock.ageMillis(run.map(), run.atMillis()));
+        CanaryHandler.beginStage(run, next);
         written.addAll(put(run, next));
         ConfigRevisions.commit(run, rollout.author(), written);
         tell(run, "rollout_stage", next);
@@ -366,6 +372,7 @@ final class RolloutHandler {
 
     private static void end(BatchContext run, Rollout rollout, State state, String reason, List<Change> written) {
         Rollout ended = rollout.in(state, 0, reason, run.atMillis(), run.nextRevision());
+        CanaryHandler.end(run, rollout);
         written.addAll(put(run, ended));
         Rollouts.putUnderWay(run.map(), Rollouts.underWay(run.map()).stream().filter(id -> id != rollout.id()));
         ConfigRevisions.commit(run, rollout.author(), written);
@@ -418,6 +425,11 @@ final class RolloutHandler {
                 ConfigEvents.paths(rollout.paths(), PATHS_TOLD_MAX)));
         if (!rollout.reason().isEmpty()) {
             data.add(new Field("reason", rollout.reason()));
+        }
+        PauseCause.of(run.map(), rollout).ifPresent(cause -> data.add(new Field("cause", cause.text())));
+        int untried = CanaryHandler.untried(run, rollout).size();
+        if (untried > 0) {
+            data.add(new Field("untried", Integer.toString(untried)));
         }
         ConfigEvents.add(
                 run,

@@ -1,5 +1,6 @@
 package dev.parley.store.state;
 
+import dev.parley.store.canary.AckBlame;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand.NoteReaders;
@@ -67,11 +68,17 @@ final class RolloutReports {
     /**
      * Since when the client has the new value. If its read has not been noted yet, its name may tell; otherwise the report counts when the
      * note arrives. Below level 9, naming the revision of a stage was enough, although an outsider sees that number too, as the store's.
+     * In a roll-out with targets, only the note proves that the client's values have changed, for as long as notes are recorded.
      */
     private static Optional<Long> since(BatchContext run, Rollout rollout, ConfigAck ack) {
-        return Rollouts.reader(run.map(), rollout.id(), ack.client())
-                .map(Reader::since)
-                .or(() -> rollout.passage().since(new ConfigClient(ack.client(), List.of())))
+        Optional<Long> noted =
+                Rollouts.reader(run.map(), rollout.id(), ack.client()).map(Reader::since);
+        if (Rollouts.hasTargets(run.map(), rollout.id())
+                && !Rollouts.tally(run.map(), rollout.id()).isFull()) {
+            return noted;
+        }
+        return noted.or(() ->
+                        rollout.passage().since(run.map(), new ConfigClient(ack.client(), List.of()), run.revision()))
                 .or(() -> rollout.begun().stream()
                         .map(Begun::revision)
                         .filter(revision -> !run.hasTrials() && revision == ack.revision())
@@ -81,21 +88,27 @@ final class RolloutReports {
     /** Counts the acks of a client. For a client with sessions, only a rejection matters. */
     static void count(BatchContext run, Rollout rollout, String client, long since) {
         List<ConfigAck> acks = acksOf(run, rollout, client, since);
-        Optional<String> rejection =
-                acks.stream().filter(ack -> !ack.applied()).findFirst().map(ConfigAck::reason);
-        Optional<Reader> withSessions = Rollouts.reader(run.map(), rollout.id(), client)
-                .filter(reader -> !reader.sessions().isEmpty());
-        if (withSessions.isEmpty() || rejection.isPresent()) {
+        Reader known = Rollouts.reader(run.map(), rollout.id(), client).orElse(new Reader(client, since, Said.NOTHING));
+        Optional<String> rejection = acks.stream()
+                .filter(ack -> !ack.applied() && !isSpared(run, rollout, known, ack))
+                .findFirst()
+                .map(ConfigAck::reason);
+        if (known.sessions().isEmpty() || rejection.isPresent()) {
             Reader reader =
-                    withSessions.orElse(new Reader(client, since, acks.isEmpty() ? Said.NOTHING : Said.APPLIED));
+                    known.sessions().isEmpty() ? known.saying(acks.isEmpty() ? Said.NOTHING : Said.APPLIED) : known;
             put(run, rollout, rejection.map(reader::asRejected).orElse(reader));
         }
+    }
+
+    private static boolean isSpared(BatchContext run, Rollout rollout, Reader reader, ConfigAck rejection) {
+        return Rollouts.hasTargets(run.map(), rollout.id())
+                && AckBlame.spares(run.map(), run.revision(), rollout.id(), reader, rejection);
     }
 
     /** Stores a client unless the roll-out counts no further ones, and stops the roll-out if too many have rejected it. */
     static void put(BatchContext run, Rollout rollout, Reader reader) {
         boolean rejects = reader.said() == Said.REJECTED;
-        boolean isBeyondLimit = Rollouts.tally(run.map(), rollout.id()).isFull()
+        boolean isBeyondLimit = !Rollouts.hasRoomFor(run.map(), rollout.id(), reader.name())
                 && Rollouts.reader(run.map(), rollout.id(), reader.name()).isEmpty();
         if (isBeyondLimit && !(rejects && countsLateRejections(run, rollout))) {
             return;

@@ -29,6 +29,7 @@ import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.command.Submission.Idempotency;
+import dev.parley.store.command.WithCensus;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
@@ -185,8 +186,9 @@ public final class StateMachine {
             case RolloutCommand rollout -> RolloutHandler.decide(run, submission, rollout);
             case ProtectionCommand protection -> ProtectionHandler.decide(run, author, protection);
             case ReviewCommand review -> ReviewHandler.decide(run, submission, review);
-            // The handlers find the emergency in the submission.
+            // The handlers find the emergency and the census in the submission.
             case EmergencyOverride override -> decide(run, submission, override.command(), precondition);
+            case WithCensus counted -> decide(run, submission, counted.command(), precondition);
             case ProcessCommand process -> ProcessHandler.decide(run, submission, process, precondition);
             case AccessCommand access -> AccessHandler.decide(run, submission, access, precondition);
             case HookCommand hook -> HookHandler.decide(run, author, hook, precondition);

@@ -2,11 +2,13 @@ package dev.parley.store.state;
 
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.RolloutCommand.NoteSessions;
 import dev.parley.store.command.RolloutCommand.ReportTrial;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.rollout.InstanceReport;
 import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.rollout.TrialStatus;
 import dev.parley.store.rollout.TrialTiming;
@@ -18,6 +20,7 @@ import dev.parley.store.view.Rollouts.Said;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -53,7 +56,68 @@ final class TrialHandler {
         return new Outcome.Acknowledged();
     }
 
+    static Outcome note(BatchContext run, RolloutCommand.NoteInstances note) {
+        for (int i = 0; i < note.clients().size(); i++) {
+            String client = note.clients().get(i);
+            String session = note.sessions().get(i);
+            Optional<Reader> known = Rollouts.reader(run.map(), note.rollout(), client);
+            if (session.isEmpty()) {
+                Reader reader = known.orElse(new Reader(client, note.since(), Said.NOTHING))
+                        .withTarget(note.target());
+                underWay(run, note.rollout())
+                        .filter(rollout -> reader.said() != Said.REJECTED)
+                        .ifPresent(rollout -> RolloutReports.put(run, rollout, reader));
+            } else {
+                TrialStatus status = statusOfNote(note.status(), known.flatMap(reader -> reader.session(session)));
+                long age = ClusterClock.ageMillis(run.map());
+                report(
+                        run,
+                        new ReportTrial(note.rollout(), note.since(), client, session, status, "", age),
+                        note.target());
+            }
+            // An instance that was only offered the value reports by acks, which may have overtaken this note.
+            if (known.isEmpty() && note.status() == TrialStatus.OFFERED) {
+                underWay(run, note.rollout())
+                        .ifPresent(rollout -> RolloutReports.count(run, rollout, client, note.since()));
+            }
+        }
+        return new Outcome.Acknowledged();
+    }
+
+    /** The instance's own report may have overtaken the note, which then only adds the target. */
+    private static TrialStatus statusOfNote(TrialStatus noted, Optional<TrialSession> stored) {
+        if (stored.isEmpty() || noted == TrialStatus.HIDDEN) {
+            return noted;
+        }
+        return stored.get().status() == TrialStatus.HIDDEN ? TrialStatus.TRYING : TrialStatus.OFFERED;
+    }
+
+    static Outcome report(BatchContext run, InstanceReport report) {
+        for (InstanceReport.Trial trial : report.trials()) {
+            var own = new ReportTrial(
+                    trial.rollout(),
+                    trial.since(),
+                    report.client(),
+                    report.session(),
+                    trial.status(),
+                    report.reason(),
+                    report.age());
+            report(run, own, report.target());
+        }
+        return new Outcome.Acknowledged();
+    }
+
+    /** Only a node can tell that a hidden value has reached the program again, so the session's own reports are ignored until then. */
     static Outcome report(BatchContext run, ReportTrial report) {
+        boolean isHidden = Rollouts.reader(run.map(), report.rollout(), report.client())
+                .flatMap(reader -> reader.session(report.session()))
+                .filter(session -> session.status() == TrialStatus.HIDDEN)
+                .isPresent();
+        return isHidden ? new Outcome.Acknowledged() : report(run, report, "");
+    }
+
+    /** @param target empty if it is unknown */
+    private static Outcome report(BatchContext run, ReportTrial report, String target) {
         Optional<Rollout> rollout = underWay(run, report.rollout());
         Reader former = Rollouts.reader(run.map(), report.rollout(), report.client())
                 .map(stored -> withFirstHealthyAges(run, stored)) // for sessions from before an upgrade
@@ -64,8 +128,9 @@ final class TrialHandler {
         Reader reader = former.session(report.session()).isPresent()
                 ? former.mapSessions(session -> session.id().equals(report.session())
                         ? session.afterReport(report.status(), report.age())
+                                .withTarget(target.isEmpty() ? session.target() : target)
                         : session)
-                : withNewSession(former, report, ClusterClock.ageMillis(run.map()));
+                : withNewSession(former, report, target, ClusterClock.ageMillis(run.map()));
         if (hasReplacedSession(reader)) {
             run.map().putCell(SystemKeys.rolloutRestart(report.rollout(), reader.name()), Bytes.EMPTY);
         }
@@ -85,11 +150,15 @@ final class TrialHandler {
                 : reader;
     }
 
-    private static Reader withNewSession(Reader reader, ReportTrial report, long age) {
+    private static Reader withNewSession(Reader reader, ReportTrial report, String target, long age) {
+        // Another service on the same machine may have the same name, and replaces nothing.
+        Predicate<TrialSession> isOtherService = session -> !target.isEmpty()
+                && !session.target().isEmpty()
+                && !session.target().equals(target);
         // A session that never reported has not tried the value, so its end proves nothing.
         List<TrialSession> sessions = reader.sessions().stream()
-                .filter(session -> session.status() != TrialStatus.OFFERED)
-                .map(session -> session.asReplaced(age))
+                .filter(session -> session.status() != TrialStatus.OFFERED || isOtherService.test(session))
+                .map(session -> isOtherService.test(session) ? session : session.asReplaced(age))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (sessions.size() == Limits.TRIAL_SESSIONS_MAX) {
             // The oldest open sessions stay, or a fast crash loop would evict each one before its deadline.
@@ -98,7 +167,8 @@ final class TrialHandler {
                     .findFirst()
                     .orElse(sessions.getLast()));
         }
-        sessions.add(TrialSession.begin(report.session(), report.status(), report.age()));
+        sessions.add(TrialSession.begin(report.session(), report.status(), report.age())
+                .withTarget(target));
         return reader.withSessions(sessions);
     }
 

@@ -8,6 +8,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.rollout.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
  */
 public final class ApplicationSchemas {
     /** The application whose layers every application inherits. */
-    public static final String SHARED = "application";
+    public static final String SHARED = Target.SHARED;
 
     /** The proposing node responds to this refusal by checking and proposing again. */
     public static final Outcome.Superseded CHECK_OUTDATED =

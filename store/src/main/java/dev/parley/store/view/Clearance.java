@@ -5,6 +5,7 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Limits;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Why a change may pass a protection: its review, an emergency, or both. Proposals, roll-outs and the history each store a copy, so the
@@ -12,13 +13,42 @@ import java.util.Optional;
  *
  * @param author the user who requested the change
  * @param review the id of the review; 0 if there was none
+ * @param untriedAcceptedBy the users who have accepted that targets of a roll-out get its value without a canary
  */
-public record Clearance(String author, long review, List<String> approvers, Optional<Emergency> emergency) {
+public record Clearance(
+        String author,
+        long review,
+        List<String> approvers,
+        Optional<Emergency> emergency,
+        List<String> untriedAcceptedBy) {
+    // Both flags share one stored byte, so a clearance without acceptances has the bytes of format level 11.
+    private static final int HAS_EMERGENCY = 1;
+    private static final int HAS_ACCEPTANCES = 2;
+
     /** @param user who declared the emergency, which for a running roll-out need not be the author */
     public record Emergency(String user, String reason) {}
 
     public Clearance {
         approvers = List.copyOf(approvers);
+        untriedAcceptedBy =
+                untriedAcceptedBy.stream().distinct().limit(Limits.LABELS_MAX).toList();
+    }
+
+    public Clearance(String author, long review, List<String> approvers, Optional<Emergency> emergency) {
+        this(author, review, approvers, emergency, List.of());
+    }
+
+    public static Clearance of(String author) {
+        return new Clearance(author, 0, List.of(), Optional.empty());
+    }
+
+    public Clearance withUntriedAcceptedBy(List<String> users) {
+        return new Clearance(
+                author,
+                review,
+                approvers,
+                emergency,
+                Stream.concat(untriedAcceptedBy.stream(), users.stream()).toList());
     }
 
     public static Clearance ofEmergency(String author, Emergency emergency) {
@@ -26,7 +56,7 @@ public record Clearance(String author, long review, List<String> approvers, Opti
     }
 
     public Clearance with(Emergency declared) {
-        return new Clearance(author, review, approvers, Optional.of(declared));
+        return new Clearance(author, review, approvers, Optional.of(declared), untriedAcceptedBy);
     }
 
     public boolean isReviewed() {
@@ -34,15 +64,24 @@ public record Clearance(String author, long review, List<String> approvers, Opti
     }
 
     public void writeTo(BinaryWriter out) {
-        out.text(author).i64(review).texts(approvers).flag(emergency.isPresent());
+        out.text(author).i64(review).texts(approvers);
+        out.u8((emergency.isPresent() ? HAS_EMERGENCY : 0) | (untriedAcceptedBy.isEmpty() ? 0 : HAS_ACCEPTANCES));
         emergency.ifPresent(declared -> out.text(declared.user()).text(declared.reason()));
+        if (!untriedAcceptedBy.isEmpty()) {
+            out.texts(untriedAcceptedBy);
+        }
     }
 
     public static Clearance read(BinaryReader in) {
+        String author = in.text();
+        long review = in.i64();
+        List<String> approvers = in.list(Limits.APPROVALS_PER_REVIEW_MAX, in::text);
+        int flags = in.u8();
         return new Clearance(
-                in.text(),
-                in.i64(),
-                in.list(Limits.APPROVALS_PER_REVIEW_MAX, in::text),
-                in.flag() ? Optional.of(new Emergency(in.text(), in.text())) : Optional.empty());
+                author,
+                review,
+                approvers,
+                (flags & HAS_EMERGENCY) != 0 ? Optional.of(new Emergency(in.text(), in.text())) : Optional.empty(),
+                (flags & HAS_ACCEPTANCES) != 0 ? in.list(Limits.LABELS_MAX, in::text) : List.of());
     }
 }

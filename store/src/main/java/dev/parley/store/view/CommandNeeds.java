@@ -22,6 +22,7 @@ import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.QuotaCommand;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.command.WithCensus;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -69,6 +70,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case ReviewCommand.ApproveReview approve -> ofReview(approve.review());
             case ReviewCommand.RejectReview reject -> ofReview(reject.review());
             case EmergencyOverride override -> ofEmergency(of(override.command()));
+            case WithCensus counted -> of(counted.command());
             case ProcessCommand process -> of(process);
             // A hook is told of the whole cluster, so whoever makes one must be allowed to read that.
             case HookCommand.Save put ->
@@ -268,16 +270,23 @@ public record CommandNeeds(MapView view, long revision, String user) {
     private List<Need> of(RolloutCommand command) {
         return switch (command) {
             case RolloutCommand.ProposeRollout propose -> of(propose.proposal());
-            case RolloutCommand.SteerRollout steer ->
-                Rollouts.find(view, steer.rollout())
-                        .map(rollout -> write(rollout.paths().stream()))
-                        .orElse(List.of(new Need.Somewhere(Verb.WRITE, AccessKind.CONFIG)));
+            case RolloutCommand.SteerRollout steer -> toSteer(steer.rollout());
+            case RolloutCommand.AcceptUntried accept -> toSteer(accept.rollout());
             // Nodes say what they showed to whom. No request makes this.
             case RolloutCommand.NoteReaders note -> List.of();
             case RolloutCommand.NoteSessions note -> List.of();
+            case RolloutCommand.NoteInstances note -> List.of();
+            // The node has checked the permissions for the layers, which depend on whether a layer has entries.
+            case RolloutCommand.ReportInstance report -> List.of();
             // Reading any one path of the roll-out is enough, which the request's handler checks.
             case RolloutCommand.ReportTrial report -> List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
         };
+    }
+
+    private List<Need> toSteer(long id) {
+        return Rollouts.find(view, id)
+                .map(rollout -> write(rollout.paths().stream()))
+                .orElse(List.of(new Need.Somewhere(Verb.WRITE, AccessKind.CONFIG)));
     }
 
     /** Authors can withdraw their reviews even after losing the permission to write the paths. */

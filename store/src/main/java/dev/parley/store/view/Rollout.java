@@ -142,9 +142,16 @@ public record Rollout(
     }
 
     public Rollout with(Clearance.Emergency emergency) {
-        Clearance extended = clearance
-                .map(former -> former.with(emergency))
-                .orElseGet(() -> Clearance.ofEmergency(author, emergency));
+        return with(clearance.orElseGet(() -> Clearance.of(author)).with(emergency));
+    }
+
+    public Rollout withUntriedAcceptedBy(List<String> users) {
+        return users.isEmpty()
+                ? this
+                : with(clearance.orElseGet(() -> Clearance.of(author)).withUntriedAcceptedBy(users));
+    }
+
+    private Rollout with(Clearance extended) {
         return new Rollout(
                 id,
                 paths,

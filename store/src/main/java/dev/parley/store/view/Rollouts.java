@@ -1,5 +1,6 @@
 package dev.parley.store.view;
 
+import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
@@ -11,7 +12,9 @@ import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.rollout.Pick;
 import dev.parley.store.rollout.QueryVerdict;
 import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.rollout.TrialStatus;
@@ -85,6 +88,28 @@ public final class Rollouts {
                 .map(entry -> ConfigEntry.decode(entry).json());
     }
 
+    /** Whether the roll-out began with a census, and so follows the rules for targets. */
+    public static boolean hasTargets(MapView view, long rollout) {
+        return RolloutPart.CENSUS_AGE.read(view, rollout).isPresent();
+    }
+
+    /** @param id of a roll-out, a pending proposal or a review */
+    public static Optional<Census> census(MapView view, long id) {
+        return RolloutPart.CENSUS.read(view, id).map(Census::read);
+    }
+
+    public static long censusAge(MapView view, long rollout) {
+        return RolloutPart.CENSUS_AGE.read(view, rollout).map(BinaryReader::i64).orElse(0L);
+    }
+
+    /** The scopes of the protections that an emergency has overridden for the roll-out. */
+    public static List<ProtectedScope> waivers(MapView view, long rollout) {
+        return RolloutPart.WAIVERS
+                .read(view, rollout)
+                .map(in -> in.list(Limits.PROTECTIONS_MAX, () -> ProtectedScope.read(in)))
+                .orElse(List.of());
+    }
+
     // -- its clients ----------------------------------------------------------------------------------------------
 
     /** What a client says of the new value. */
@@ -104,14 +129,35 @@ public final class Rollouts {
      * @param since revision that gave it to the client
      * @param sessions oldest first; empty for a client that reports only once
      * @param reason why a client with sessions rejected the value
+     * @param targets the names of the targets whose layers the client has read without a session
      */
-    public record Reader(String name, long since, Said said, List<TrialSession> sessions, String reason) {
+    public record Reader(
+            String name, long since, Said said, List<TrialSession> sessions, String reason, List<String> targets) {
         public Reader {
+            targets = List.copyOf(targets);
             sessions = List.copyOf(sessions);
         }
 
         public Reader(String name, long since, Said said) {
-            this(name, since, said, List.of(), "");
+            this(name, since, said, List.of(), "", List.of());
+        }
+
+        public Reader withTarget(String target) {
+            if (targets.contains(target) || targets.size() == Limits.TRIAL_SESSIONS_MAX) {
+                return this;
+            }
+            return new Reader(
+                    name,
+                    since,
+                    said,
+                    sessions,
+                    reason,
+                    Stream.concat(targets.stream(), Stream.of(target)).toList());
+        }
+
+        /** For a client that reports only once. */
+        public Reader saying(Said report) {
+            return new Reader(name, since, report, List.of(), "", targets);
         }
 
         public Optional<TrialSession> session(String id) {
@@ -120,7 +166,7 @@ public final class Rollouts {
 
         /** A rejection is final, so that a restart cannot erase it. */
         public Reader withSessions(List<TrialSession> changed) {
-            return new Reader(name, since, said == Said.REJECTED ? said : summarize(changed), changed, reason);
+            return new Reader(name, since, said == Said.REJECTED ? said : summarize(changed), changed, reason, targets);
         }
 
         public Reader mapSessions(UnaryOperator<TrialSession> change) {
@@ -128,7 +174,7 @@ public final class Rollouts {
         }
 
         public Reader asRejected(String why) {
-            return new Reader(name, since, Said.REJECTED, sessions, why);
+            return new Reader(name, since, Said.REJECTED, sessions, why, targets);
         }
 
         private static Said summarize(List<TrialSession> sessions) {
@@ -144,10 +190,13 @@ public final class Rollouts {
 
         private Bytes encode() {
             BinaryWriter out = new BinaryWriter(96).i64(since).u8(said.ordinal());
-            if (!sessions.isEmpty()) { // otherwise the bytes are those of format level 8
+            if (!sessions.isEmpty() || !targets.isEmpty()) { // otherwise the bytes are those of format level 8
                 out.i32(sessions.size());
                 sessions.forEach(session -> session.writeTo(out));
                 out.text(reason);
+            }
+            if (!targets.isEmpty()) {
+                out.texts(targets);
             }
             return out.toBytes();
         }
@@ -216,7 +265,7 @@ public final class Rollouts {
             return true;
         }
         if (reader.isEmpty()) {
-            return !tally(view, rollout.id()).isFull();
+            return hasRoomFor(view, rollout.id(), report.client());
         }
         return reader.get()
                 .session(report.session())
@@ -226,6 +275,11 @@ public final class Rollouts {
                         || session.heardAge() < timing(view, rollout.id()).outageAge()
                         || (rollout.isDue(report.age()) && !session.confirms(rollout.due())))
                 .orElse(true);
+    }
+
+    /** Whether the roll-out counts a further client. A canary that the cluster has picked always counts. */
+    public static boolean hasRoomFor(MapView view, long rollout, String client) {
+        return !tally(view, rollout).isFull() || Pick.of(view, rollout, client).isCanary();
     }
 
     /** The clients that have, or recently had, a session which another one seems to have replaced. */
@@ -258,7 +312,8 @@ public final class Rollouts {
                         since,
                         said,
                         in.list(Limits.TRIAL_SESSIONS_MAX, () -> TrialSession.read(in)),
-                        in.text());
+                        in.text(),
+                        in.isAtEnd() ? List.of() : in.list(Limits.TRIAL_SESSIONS_MAX, in::text));
     }
 
     /** Visits the clients by their names until the visitor says false. */
@@ -281,7 +336,9 @@ public final class Rollouts {
         List<Bytes> names = new ArrayList<>();
         map.cells(SystemKeys.rolloutReaders(rollout), (name, content) -> names.add(name));
         map.cells(SystemKeys.rolloutRestarts(rollout), (name, content) -> names.add(name));
+        map.cells(SystemKeys.rolloutPicks(rollout), (name, content) -> names.add(name));
         names.forEach(map::removeCell);
+        RolloutPart.removeAll(map, rollout);
         map.removeCell(SystemKeys.rolloutTally(rollout));
         Stream.of(
                         SystemKeys.rolloutUnread(rollout),

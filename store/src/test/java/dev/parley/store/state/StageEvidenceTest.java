@@ -20,13 +20,16 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.command.WithCensus;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.rollout.Audience;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.QueryResult;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.rollout.RolloutPlan.Threshold;
+import dev.parley.store.rollout.Target;
 import dev.parley.store.rollout.TrialStatus;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.Rollout;
@@ -38,18 +41,31 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What lets a stage of one minute pass, pause or stop. Sessions are written as {@code client/session}. */
+/**
+ * What lets a stage of one minute pass, pause or stop, with and without targets. Sessions are written as {@code client/session}.
+ */
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
 final class StageEvidenceTest {
     private static final QueryResult ZERO = QueryResult.failing("{zone=a} was 0");
+
+    private static final Census CENSUS =
+            new Census(List.of(new Census.Group(Target.PATHS, List.of(), 0, false, List.of())), true, 0);
 
     private final StateScript script = new StateScript();
     private final long epoch = script.leadUpgraded();
 
     /** What the live sessions report every second. */
     private final Map<String, TrialStatus> live = new TreeMap<>();
+
+    @Parameter
+    private boolean hasTargets;
 
     private long id;
     private int recorded;
@@ -63,9 +79,11 @@ final class StageEvidenceTest {
         tickAfter(1);
         var stage = new RolloutPlan.Stage(new Audience(100, List.of("zone=a")), Duration.ofMinutes(1));
         var plan = new RolloutPlan(List.of(stage), new Threshold(rejections, false), new Threshold(1, false), query);
+        var proposal = new RolloutCommand.ProposeRollout(release(put("a", "1")), plan);
+        boolean hasCensus = hasTargets && level >= EntryCodec.LEVEL_OF_TARGETS;
         id = assertInstanceOf(
                         Outcome.Proposed.class,
-                        script.run(new RolloutCommand.ProposeRollout(release(put("a", "1")), plan)))
+                        script.run(hasCensus ? new WithCensus(CENSUS, List.of(), proposal) : proposal))
                 .proposal();
     }
 
@@ -87,6 +105,7 @@ final class StageEvidenceTest {
     private Rollout.State after(int seconds) {
         for (int i = 0; i < seconds; i++) {
             live.forEach(this::report);
+            script.run(new LeaderCommand.RecordCensus(epoch, id, CENSUS, ClusterClock.ageMillis(script.map)));
             tickAfter(1);
         }
         return rollout().state();
@@ -422,6 +441,21 @@ final class StageEvidenceTest {
         assertReason("no sample");
 
         resume();
+        query(QueryResult.PASSING);
+        // With targets, the stage makes up for the time in which the query was not passing.
+        assertEquals(hasTargets ? RUNNING : FINISHED, after(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 60", "1, 60", "2, 80", "4, 100"})
+    void onlySeveralLostEvaluationsInARowExtendTheStage(int lost, int seconds) {
+        beginWithQuery();
+        int expected = hasTargets ? seconds : 60;
+        for (int second = 10; second <= expected; second += 10) {
+            assertEquals(RUNNING, after(10));
+            query(second <= 10 * lost ? QueryResult.inconclusive("timeout") : QueryResult.PASSING);
+        }
+        after(2);
         query(QueryResult.PASSING);
         assertEquals(FINISHED, after(1));
     }

@@ -32,25 +32,18 @@ import dev.parley.http.api.cluster.SystemResource;
 import dev.parley.http.api.cluster.VoterResource;
 import dev.parley.http.api.config.ApplicationGate;
 import dev.parley.http.api.config.ApplicationReads;
-import dev.parley.http.api.config.ConfigAckResource;
+import dev.parley.http.api.config.ChangeCensus;
 import dev.parley.http.api.config.ConfigAppListResource;
 import dev.parley.http.api.config.ConfigAppResource;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigHistoryResource;
-import dev.parley.http.api.config.ConfigInstanceResource;
 import dev.parley.http.api.config.ConfigListResource;
-import dev.parley.http.api.config.ConfigOverviewResource;
 import dev.parley.http.api.config.ConfigProposalResource;
-import dev.parley.http.api.config.ConfigProtectionResource;
 import dev.parley.http.api.config.ConfigReleaseResource;
 import dev.parley.http.api.config.ConfigResource;
-import dev.parley.http.api.config.ConfigReviewResource;
-import dev.parley.http.api.config.ConfigRolloutResource;
 import dev.parley.http.api.config.ConfigSchemaResource;
 import dev.parley.http.api.config.ConfigSealResource;
-import dev.parley.http.api.config.ConfigTrialResource;
 import dev.parley.http.api.config.DigestReads;
-import dev.parley.http.api.config.InstanceRegistry;
 import dev.parley.http.api.config.OpenSecretResource;
 import dev.parley.http.api.console.ConsoleResource;
 import dev.parley.http.api.gossip.ChannelResource;
@@ -59,6 +52,12 @@ import dev.parley.http.api.gossip.ChatResource;
 import dev.parley.http.api.gossip.ChatService;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.api.gossip.GroupResource;
+import dev.parley.http.api.instance.ConfigAckResource;
+import dev.parley.http.api.instance.ConfigInstanceResource;
+import dev.parley.http.api.instance.ExposureCache;
+import dev.parley.http.api.instance.FleetDirectory;
+import dev.parley.http.api.instance.InstanceReads;
+import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.kv.BulkResource;
 import dev.parley.http.api.kv.ExportResource;
 import dev.parley.http.api.kv.HistoryResource;
@@ -78,12 +77,18 @@ import dev.parley.http.api.maintenance.CompactResource;
 import dev.parley.http.api.maintenance.ProofResource;
 import dev.parley.http.api.maintenance.RestoreResource;
 import dev.parley.http.api.maintenance.ScrubResource;
+import dev.parley.http.api.overview.ConfigOverviewResource;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.process.ProcessBatch;
 import dev.parley.http.api.process.ProcessLogs;
 import dev.parley.http.api.process.ProcessResource;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.PeerReads;
+import dev.parley.http.api.review.ConfigProtectionResource;
+import dev.parley.http.api.review.ConfigReviewResource;
+import dev.parley.http.api.rollout.CensusLoop;
+import dev.parley.http.api.rollout.ConfigRolloutResource;
+import dev.parley.http.api.rollout.ConfigTrialResource;
 import dev.parley.http.api.route.Protocol;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -109,6 +114,7 @@ import java.util.stream.Stream;
 public final class Routes implements Protocol {
     private final List<Resource> resources;
     private final ApplicationReads applicationReads;
+    private final CensusLoop censusLoop;
 
     /** @param watches the open watches of the node, which also say whether it stops */
     public Routes(HttpConfig config, NodeServices node, WatcherRegistry watches, Meters meters, AccessControl access) {
@@ -133,8 +139,13 @@ public final class Routes implements Protocol {
                 new PeerReads(peers, nanos, node.internal().secret())::hasApplied,
                 config.node(),
                 new ConfigNotifier(gossip.channels()));
-        ConfigChanges configChanges =
-                new ConfigChanges(configProposer, new ApplicationGate(configChecker, nanos), nanos);
+        var instances = new InstanceRegistry(config.node(), nanos);
+        var directory = new FleetDirectory(instances, peers, node.internal(), nanos);
+        var configChanges = new ConfigChanges(
+                configProposer,
+                new ApplicationGate(configChecker, nanos),
+                new ChangeCensus(directory, config.sealingKeys()),
+                nanos);
         var memberResource = new MemberResource(node.facts(), members, board, nanos);
         var scrub = new ScrubResource(node.checkpoints());
         var load = new LoadResource(config.node(), meters, node.facts());
@@ -144,9 +155,11 @@ public final class Routes implements Protocol {
                 .flatMap(resource -> resource.routes().stream())
                 .toList();
         ConfigClients clients = new ConfigClients(new RolloutReaders(replica));
-        var digestReads = new DigestReads(longPoll, clients);
-        applicationReads =
-                new ApplicationReads(digestReads, config.sealingKeys(), new InstanceRegistry(config.node(), nanos));
+        var digestReads = new DigestReads(longPoll, clients, instances);
+        var exposures = new ExposureCache();
+        var instanceReads = new InstanceReads(instances, exposures, clients.reader(), nanos);
+        applicationReads = new ApplicationReads(digestReads, config.sealingKeys(), instanceReads);
+        censusLoop = new CensusLoop(replica, directory, instanceReads, nanos);
         resources = List.of(
                 new KeyResource(longPoll),
                 new KeyListResource(new RangeDelete()),
@@ -162,7 +175,7 @@ public final class Routes implements Protocol {
                 scrub,
                 load,
                 new LedgerResource(watching, node.checkpoints()::scratch, nanos),
-                new WatchResource(watching, config.node(), clients),
+                new WatchResource(watching, config.node(), clients, instances),
                 new WatchesResource(watches),
                 new LeaseResource(),
                 locks,
@@ -200,7 +213,7 @@ public final class Routes implements Protocol {
                 new QueueResource(board.events(), node.environment()),
                 new MetricsResource(meters, config.admission().opensMetrics()),
                 system,
-                new ConfigResource(configChanges, longPoll, clients),
+                new ConfigResource(configChanges, longPoll, clients, instances),
                 new ConfigReleaseResource(configChanges),
                 new ConfigListResource(digestReads),
                 new ConfigAppListResource(),
@@ -217,8 +230,9 @@ public final class Routes implements Protocol {
                 new ConfigTrialResource(),
                 new ConfigOverviewResource(applicationReads),
                 new ConfigInstanceResource(
-                        applicationReads,
-                        peers,
+                        directory,
+                        applicationReads.digests(),
+                        exposures,
                         node.internal(),
                         node.environment().epochMillis()),
                 new ConfigSchemaResource(configChecker, nanos),
@@ -238,6 +252,11 @@ public final class Routes implements Protocol {
         return resources.stream()
                 .flatMap(resource -> resource.routes().stream())
                 .toList();
+    }
+
+    /** The background work for roll-outs, which the server runs for as long as it listens. */
+    public CensusLoop censusLoop() {
+        return censusLoop;
     }
 
     /** Reads the configuration of applications, for other protocols that serve it too. */

@@ -39,8 +39,18 @@ public final class ApplicationSchema {
         JsonNode json = JsonReader.stored(schema);
         compiled = checker.documentSchema(schema);
         outline = SchemaOutline.of(json);
-        profiles =
-                json.path(PROFILES).valueStream().map(ApplicationSchema::names).toList();
+        profiles = profilesOf(json);
+    }
+
+    /** The combinations of profiles that a stored schema lists, without compiling it. */
+    public static List<List<String>> profilesOf(Bytes schema) {
+        return profilesOf(JsonReader.stored(schema)).stream()
+                .filter(names -> names.stream().allMatch(LayerNames::isProfile))
+                .toList();
+    }
+
+    private static List<List<String>> profilesOf(JsonNode schema) {
+        return schema.path(PROFILES).valueStream().map(ApplicationSchema::names).toList();
     }
 
     /** Why the JSON cannot be the schema of an application; empty if it can. */

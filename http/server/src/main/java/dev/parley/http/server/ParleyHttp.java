@@ -27,6 +27,7 @@ import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
 import org.slf4j.Logger;
@@ -145,6 +146,9 @@ public final class ParleyHttp implements AutoCloseable {
         config.etcdPort().ifPresent(port -> listenAlso(javalin, config, strangers, admission.socketsMax(), port));
         CountDownLatch end = new CountDownLatch(1);
         Thread.ofVirtual().name("parley-last-hour").start(() -> meters.keepLastHour(environment.epochMillis(), end));
+        Thread.ofVirtual()
+                .name("parley-rollouts")
+                .start(() -> protocols.censusLoop().run(end));
         return new ParleyHttp(javalin, api, access, stopping, watches, sockets, end);
     }
 

@@ -5,6 +5,7 @@ import dev.parley.http.api.Routes;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.openapi.OpenApiResource;
+import dev.parley.http.api.rollout.CensusLoop;
 import dev.parley.http.api.route.Protocol;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.settings.HttpConfig;
@@ -24,7 +25,7 @@ import java.util.Optional;
  * @param routes of all protocols, and of their OpenAPI document
  * @param etcd the calls that both etcd's JSON gateway and gRPC serve
  */
-record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd, AccessControl access) {
+record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd, AccessControl access, CensusLoop censusLoop) {
     static Protocols of(
             HttpConfig config, NodeServices node, WatcherRegistry watches, Meters meters, AccessControl access) {
         Routes parley = new Routes(config, node, watches, meters, access);
@@ -36,7 +37,7 @@ record Protocols(List<Protocol> all, List<Route> routes, EtcdApi etcd, AccessCon
         List<Route> routes = new ArrayList<>();
         all.forEach(protocol -> routes.addAll(protocol.routes()));
         routes.addAll(new OpenApiResource(config.version(), List.copyOf(routes)).routes());
-        return new Protocols(all, List.copyOf(routes), etcd, access);
+        return new Protocols(all, List.copyOf(routes), etcd, access, parley.censusLoop());
     }
 
     static EtcdApi etcd(HttpConfig config, NodeServices node, WatcherRegistry watches, AccessControl access) {

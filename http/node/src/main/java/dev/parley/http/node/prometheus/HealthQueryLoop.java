@@ -2,6 +2,7 @@ package dev.parley.http.node.prometheus;
 
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.http.node.runtime.StopSignal;
+import dev.parley.store.canary.QueryCoverage;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.MapView;
@@ -19,12 +20,12 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * While this node is the leader, evaluates the health query of each roll-out periodically and at the end of each stage. Only results that
- * can affect a decision go to the log, where the state machine draws the conclusions.
+ * While this node is the leader, evaluates the health query of each roll-out periodically and at the end of each stage. Every result goes
+ * to the log, because the state machine counts only the time between passing results.
  */
 public final class HealthQueryLoop {
     private static final Duration ROUND_INTERVAL = Duration.ofMillis(500);
-    private static final Duration QUERY_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration QUERY_INTERVAL = Duration.ofMillis(QueryCoverage.INTERVAL_MILLIS);
     private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(5);
 
     /** Each evaluation has a thread of its own, so that a slow query does not delay the other roll-outs. */
@@ -67,12 +68,9 @@ public final class HealthQueryLoop {
         }
         Thread thread = Thread.ofVirtual().name("health-query").start(() -> {
             QueryResult result = queries.evaluate(query.get());
-            if (isAwaited || verdict.isChangedBy(result)) {
-                // If the command is lost, the next evaluation finds the same difference and submits its own result.
-                replica.submit(
-                        Submission.of(new LeaderCommand.RecordQueryResult(epoch, rollout.id(), result, age)),
-                        SUBMIT_TIMEOUT);
-            }
+            replica.submit(
+                    Submission.of(new LeaderCommand.RecordQueryResult(epoch, rollout.id(), result, age)),
+                    SUBMIT_TIMEOUT);
         });
         latestByRollout.put(rollout.id(), new Evaluation(thread, nanos.getAsLong(), age));
     }

@@ -47,10 +47,10 @@ final class PrometheusResponse {
                         "the query returned a " + quote(type) + " instead of an instant vector or a scalar");
             }
         }
-        return judge(samples, response.path("warnings"));
+        return judge(samples, response);
     }
 
-    private static QueryResult judge(List<Sample> samples, JsonNode warnings) {
+    private static QueryResult judge(List<Sample> samples, JsonNode response) {
         if (samples.isEmpty()) {
             return QueryResult.inconclusive(
                     "the query returned no sample; check the names of its metrics and labels, and " + HINT);
@@ -66,11 +66,19 @@ final class PrometheusResponse {
                         sample.series() + " was " + quote(sample.value()) + " instead of 0 or 1; " + HINT);
             }
         }
-        // A warning can mean that a remote store did not respond, so the failing series may be the missing one.
-        return warnings.isEmpty()
-                ? QueryResult.PASSING
-                : QueryResult.inconclusive(
-                        "Prometheus warned: " + quote(warnings.path(0).asText()));
+        // VictoriaMetrics marks a result that lacks the series of a storage node, and the failing series may be
+        // missing.
+        if (response.path("isPartial").asBoolean()) {
+            return QueryResult.inconclusive("the result is partial, because a storage node did not respond");
+        }
+        // A warning can mean the same. Thanos and Prometheus 2 also list harmless hints among the warnings.
+        return response.path("warnings")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(warning -> !warning.startsWith("PromQL info:"))
+                .findFirst()
+                .map(warning -> QueryResult.inconclusive("Prometheus warned: " + quote(warning)))
+                .orElse(QueryResult.PASSING);
     }
 
     private static JsonNode parse(byte[] body) {

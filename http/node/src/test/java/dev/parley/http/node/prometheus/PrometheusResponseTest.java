@@ -43,6 +43,20 @@ final class PrometheusResponseTest {
                 PrometheusResponse.interpret(200, success("scalar", "[9,\"1\"]", ",\"warnings\":[\"store\\ndown\"]")));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "isPartial":true                                       | INCONCLUSIVE
+            "isPartial":false                                      | PASSING
+            "warnings":["PromQL info: might not be a counter"]     | PASSING
+            "warnings":["PromQL info: a hint","store unreachable"] | INCONCLUSIVE
+            """)
+    void aHintIsHarmlessAndAPartialResultIsNot(String member, QueryResult.Kind kind) {
+        assertEquals(
+                kind,
+                PrometheusResponse.interpret(200, success("scalar", "[9,\"1\"]", "," + member))
+                        .kind());
+    }
+
     @Test
     void aDamagedResponseWithoutAOneNeverPasses() {
         var random = new Random(1);

@@ -4,10 +4,13 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.store.command.ConfigScope;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Version;
+import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Vote;
+import dev.parley.store.view.Rollout;
 import java.util.List;
+import java.util.Locale;
 
 /** Writes entries of the configuration, votes on them and reports of clients as JSON. */
 public final class ConfigJson {
@@ -48,6 +51,33 @@ public final class ConfigJson {
         if (!reason.isEmpty()) {
             json.name("reason").text(reason);
         }
+    }
+
+    public static String state(Rollout.State state) {
+        return state.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Writes a change's review, emergency and accepted risks into an object that has begun. */
+    public static void clearance(JsonWriter json, Clearance clearance) {
+        if (clearance.isReviewed()) {
+            json.name("review").text(Long.toString(clearance.review()));
+            texts(json, "approved_by", clearance.approvers());
+        }
+        clearance.emergency().ifPresent(emergency -> {
+            json.name("emergency").text(emergency.reason());
+            if (!emergency.user().isEmpty()) {
+                json.name("emergency_by").text(emergency.user());
+            }
+        });
+        if (!clearance.untriedAcceptedBy().isEmpty()) {
+            texts(json, "untried_accepted_by", clearance.untriedAcceptedBy());
+        }
+    }
+
+    public static void texts(JsonWriter json, String name, List<String> texts) {
+        json.name(name).array();
+        texts.forEach(json::text);
+        json.endArray();
     }
 
     public static String id(ConfigProposal proposal) {

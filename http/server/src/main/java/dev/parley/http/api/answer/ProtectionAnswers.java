@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Explains the refusals of protections, freezes and reviews, for {@link Outcomes}. */
-final class ProtectionAnswers {
+public final class ProtectionAnswers {
     private ProtectionAnswers() {}
 
     static Problem problem(Outcome.ProtectionRefused refusal, Outcomes.Asked asked) {
@@ -64,6 +64,21 @@ final class ProtectionAnswers {
                         ProblemType.NOT_AN_APPROVER,
                         isAuthor ? "The author of a review cannot approve it." : approverRule(roles));
         };
+    }
+
+    /** What a protection or a freeze requires, as a further sentence of another refusal. */
+    public static String requirement(Outcome.Refused refusal, Outcomes.Asked asked) {
+        return switch (refusal) {
+            case Outcome.NeedsReview review -> reviewRule(asked.unconditional());
+            case Outcome.NeedsRollout rollout -> rolloutRule(asked.unconditional(), rollout.firstStageMin());
+            default -> "A freeze covers the change too.";
+        };
+    }
+
+    /** Rewords the refusal of a user who may not accept untried targets, which has the type of a refused approval. */
+    public static Problem ofUntried(Problem refusal) {
+        return refusal.withDetail(
+                "Only a user who may approve this change, or who needs no review for it, can accept its untried targets.");
     }
 
     /** The paths of a rollback come from the stored state, so only their readers may learn their names. */

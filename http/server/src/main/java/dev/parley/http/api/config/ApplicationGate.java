@@ -34,7 +34,7 @@ public record ApplicationGate(ConfigChecker checker, LongSupplier nanos) {
      * @param submission adds the request's headers to a command
      * @throws Problem if the change violates a schema
      */
-    Submission admit(
+    public Submission admit(
             ApiRequest request,
             ConfigProposer.Request change,
             long deadline,

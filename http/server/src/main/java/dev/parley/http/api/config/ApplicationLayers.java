@@ -57,7 +57,7 @@ public final class ApplicationLayers {
         return stack;
     }
 
-    MergedConfig merged() {
+    public MergedConfig merged() {
         return merged;
     }
 

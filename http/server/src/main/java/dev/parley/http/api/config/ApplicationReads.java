@@ -1,10 +1,15 @@
 package dev.parley.http.api.config;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.instance.InstanceRead;
+import dev.parley.http.api.instance.InstanceReads;
+import dev.parley.http.api.instance.LayerDigests;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.HistoryRedactor;
@@ -44,12 +49,15 @@ public final class ApplicationReads {
 
     private static final Pattern SEPARATOR = Pattern.compile(",|%2[Cc]");
 
+    /** Lets the waiting instances of a target share one copy of their prefixes. */
+    private static final Interner<List<String>> LAYER_LISTS = Interners.newWeakInterner();
+
     private final DigestReads reads;
     private final SealingKeys keys;
-    private final InstanceRegistry instances;
+    private final InstanceReads instances;
     private final MergeCache merges = new MergeCache();
 
-    public ApplicationReads(DigestReads reads, SealingKeys keys, InstanceRegistry instances) {
+    public ApplicationReads(DigestReads reads, SealingKeys keys, InstanceReads instances) {
         this.reads = reads;
         this.keys = keys;
         this.instances = instances;
@@ -71,59 +79,77 @@ public final class ApplicationReads {
                 .distinct()
                 .map(application -> range(application + "/"))
                 .toList();
-        Optional<InstanceRegistry.Visit> visit =
-                ConfigClients.client(request, params).map(client -> instances.visit(query, client));
-        DigestReads.PendingRead pending = reads.prepare(request, params);
+        List<String> layers = LAYER_LISTS.intern(LayerNames.prefixes(query.applications(), query.profiles()));
+        Optional<InstanceRead> named = instances.begin(request, params, query.applications(), query.profiles(), layers);
+        if (named.isEmpty()) {
+            DigestReads.PendingRead pending = reads.prepare(request, params);
+            return pending.start(ranges, read -> evaluate(request, read, query, layers, Optional.empty(), response));
+        }
+        InstanceRead instance = named.get();
         try {
-            return pending.start(ranges, read -> evaluate(request.caller(), pending, read, query, visit, response))
-                    .whenComplete((answer, failure) -> visit.ifPresent(InstanceRegistry.Visit::end));
+            ReadLevel level = ReadLevel.of(params);
+            boolean isCurrent = instance.report(level.timeout(), read -> authorize(request.caller(), read, layers));
+            return reads.startForInstance(
+                            request,
+                            level,
+                            isCurrent,
+                            ranges,
+                            instance::mustEnd,
+                            read -> evaluate(request, read, query, layers, named, response))
+                    .whenComplete((answer, failure) -> instance.end());
         } catch (RuntimeException failure) {
-            visit.ifPresent(InstanceRegistry.Visit::end);
+            instance.end();
             throw failure;
         }
     }
 
     private Answer evaluate(
-            Caller caller,
-            DigestReads.PendingRead pending,
+            ApiRequest request,
             OpenRead read,
             Query query,
-            Optional<InstanceRegistry.Visit> visit,
+            List<String> layers,
+            Optional<InstanceRead> instance,
             Function<ApplicationLayers, Answer> response) {
-        try (DigestEvaluation evaluation = pending.evaluation(read)) {
-            MergeCache.Result merge = authorizedMerge(caller, read, evaluation::reserveHeap, query);
-            visit.ifPresent(InstanceRegistry.Visit::admit);
-            Answer answer = evaluation.clientHas(merge.digest())
-                    ? Answer.of(304)
-                    : response.apply(layersFor(caller, query, merge).at(read.revision()));
-            if (query.opensSecrets()) {
-                answer.header("Cache-Control", "no-store");
-            }
-            return evaluation.withHeaders(answer, merge.digest());
+        Caller caller = request.caller();
+        try (DigestEvaluation evaluation = reads.evaluation(request, read)) {
+            authorize(caller, read, layers);
+            Optional<InstanceRead.Delivery> delivery = instance.map(named -> named.deliver(read));
+            OpenRead seen = delivery.map(InstanceRead.Delivery::seen).orElse(read);
+            MergeCache.Result merge = authorizedMerge(caller, seen, evaluation::reserveHeap, query, layers);
+            Supplier<Answer> body =
+                    () -> response.apply(layersFor(caller, query, merge).at(read.revision()));
+            Answer answer = delivery.map(named -> named.respond(merge.digest(), merge.layerHashes(), body))
+                    .orElseGet(() -> evaluation.withHeaders(
+                            evaluation.clientHas(merge.digest()) ? Answer.of(304) : body.get(), merge.digest()));
+            return query.opensSecrets() ? answer.header("Cache-Control", "no-store") : answer;
         } catch (UnrepresentableConfig cause) {
             throw DigestEvaluation.refusal(read, cause);
         }
     }
 
-    InstanceRegistry instances() {
-        return instances;
-    }
-
-    MergeCache merges() {
+    public MergeCache merges() {
         return merges;
     }
 
-    private MergeCache.Result authorizedMerge(Caller caller, OpenRead read, LongConsumer reserveHeap, Query query) {
-        List<Bytes> prefixes = LayerNames.prefixes(query.applications(), query.profiles()).stream()
-                .map(Bytes::utf8)
-                .toList();
-        for (Bytes prefix : prefixes) {
-            Need need = Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(prefix));
-            if (!caller.may(need) && !isEmpty(read, KeyRange.prefix(prefix))) {
+    public LayerDigests digests() {
+        return (read, prefix, reserveHeap) ->
+                merges.merge(read, List.of(prefix), reserveHeap).digest();
+    }
+
+    private static void authorize(Caller caller, OpenRead read, List<String> layers) {
+        for (String layer : layers) {
+            KeyRange range = range(layer);
+            Need need = Need.of(Verb.READ, AccessKind.CONFIG, range);
+            if (!caller.may(need) && !isEmpty(read, range)) {
                 caller.require(need);
             }
         }
-        MergeCache.Result merge = merge(caller, read, prefixes, reserveHeap);
+    }
+
+    private MergeCache.Result authorizedMerge(
+            Caller caller, OpenRead read, LongConsumer reserveHeap, Query query, List<String> layers) {
+        MergeCache.Result merge =
+                merge(caller, read, layers.stream().map(Bytes::utf8).toList(), reserveHeap);
         // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
         // revoked.
         merge.needs().forEach(caller::require);
@@ -153,8 +179,7 @@ public final class ApplicationReads {
     }
 
     /**
-     * A layer that a roll-out is changing counts as not empty. Reading its entries instead would record a caller without permission as a
-     * reader of the roll-out, and that caller's silence could stop it.
+     * A layer that a roll-out is changing counts as not empty, or a caller without permission could have a say in that roll-out.
      */
     private static boolean isEmpty(OpenRead read, KeyRange layer) {
         boolean[] empty = {true};

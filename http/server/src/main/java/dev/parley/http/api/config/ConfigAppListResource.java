@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -8,6 +7,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.StoredLayers;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
@@ -17,20 +17,16 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** {@code /v1/config-apps}: the applications and profiles that have entries and that the caller may read. */
 public final class ConfigAppListResource implements Resource {
-    private static final int SEEKS_MAX = 100_000;
-
     @Override
     public List<Route> routes() {
         return List.of(Route.replicated("/v1/config-apps", ApplicationReads.RIGHTS, AuditClass.CONTROL)
@@ -65,25 +61,11 @@ public final class ConfigAppListResource implements Resource {
         }
     }
 
-    /** Seeks from one layer to the next, so that the cost depends on the number of layers and not on their entries. */
-    static List<String> layers(OpenRead read, KeyRange range) {
-        List<String> layers = new ArrayList<>();
-        KeyRange remaining = range;
-        for (int seeks = 0; seeks < SEEKS_MAX; seeks++) {
-            List<Key> first = new ArrayList<>(1);
-            read.scan(Keyspace.CONFIG, remaining, false, (path, entry) -> !first.add(path));
-            if (first.isEmpty()) {
-                return layers;
-            }
-            Optional<String> prefix = SealedText.layerOf(first.getFirst().toString());
-            prefix.filter(LayerNames::isLayer).ifPresent(layers::add);
-            KeyRange passed = prefix.map(text -> KeyRange.prefix(Bytes.utf8(text)))
-                    .orElseGet(() -> KeyRange.single(first.getFirst()));
-            remaining = new KeyRange(passed.end().orElseThrow(), range.end());
-        }
-        throw read.mark(Problem.of(
-                ProblemType.ANSWER_TOO_LARGE,
-                "The applications cannot be listed, because the configuration has more than " + SEEKS_MAX
-                        + " layers and entries outside layers."));
+    public static List<String> layers(OpenRead read, KeyRange range) {
+        return StoredLayers.list(range, (part, visitor) -> read.scan(Keyspace.CONFIG, part, false, visitor))
+                .orElseThrow(() -> read.mark(Problem.of(
+                        ProblemType.ANSWER_TOO_LARGE,
+                        "The applications cannot be listed, because the configuration has more than "
+                                + StoredLayers.SEEKS_MAX + " layers and entries outside layers.")));
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.read.NameLists;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -103,7 +104,7 @@ public final class ConfigAppResource implements Resource {
     }
 
     /** Leaves the object open for further members. */
-    static JsonWriter beginExplanation(long revision, MergedConfig merged) {
+    public static JsonWriter beginExplanation(long revision, MergedConfig merged) {
         JsonWriter json = new JsonWriter(1 << 12);
         json.object().name("revision").number(revision).name("values").array();
         for (Property property : merged.properties()) {

@@ -8,6 +8,7 @@ import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.instance.TargetJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -22,6 +23,8 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
+import dev.parley.store.canary.TargetMarks;
+import dev.parley.store.canary.TargetRules;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
@@ -30,6 +33,7 @@ import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.rollout.Census;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.CommandNeeds;
 import dev.parley.store.view.ConfigProposal;
@@ -46,24 +50,37 @@ import java.util.function.Predicate;
  *
  * @param nanos a monotonic clock
  */
-public record ConfigChanges(ConfigProposer proposer, ApplicationGate applications, LongSupplier nanos) {
-    static final String DRY_RUN = "dry_run";
-    static final String EFFECT = "effect";
+public record ConfigChanges(
+        ConfigProposer proposer, ApplicationGate applications, ChangeCensus censuses, LongSupplier nanos) {
+    public static final String DRY_RUN = "dry_run";
+    public static final String EFFECT = "effect";
 
     /** A dry run writes nothing. The paths in the body are checked when the body is read. */
-    static final RouteRights RIGHTS = RouteRights.of((request, none) -> {
+    public static final RouteRights RIGHTS = RouteRights.of((request, none) -> {
         boolean writes =
                 request.changes() && !request.someParams(List.of(DRY_RUN)).flag(DRY_RUN);
         return List.of(new Need.Somewhere(writes ? Verb.WRITE : Verb.READ, AccessKind.CONFIG));
     });
 
     /** The change is in force. @param replayed whether an earlier copy of the request had brought it about */
-    record Agreed(Agreement.Committed committed, boolean replayed) {}
+    public record Agreed(Agreement.Committed committed, boolean replayed) {}
 
     /** @throws Problem when the change was not, or may not have been, committed */
-    Agreed agree(ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
+    public Agreed agree(ApiRequest request, WriteHeaders headers, Bytes content, ConfigProposer.Request change) {
+        return agree(request, headers, content, change, List.of());
+    }
+
+    /** @param untried the names of the targets that the caller accepts without a canary */
+    public Agreed agree(
+            ApiRequest request,
+            WriteHeaders headers,
+            Bytes content,
+            ConfigProposer.Request change,
+            List<String> untried) {
         long start = nanos.getAsLong();
         validate(request, change);
+        Optional<Census> census = censuses.take(request, change);
+        requireKnownTargets(request.caller(), census, untried);
         long deadline = start + change.timeout().toNanos();
         ConfigProposer.Proposed proposed = propose(request, change, start, attempt -> {
             if (attempt > 0) {
@@ -73,13 +90,28 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
                     request,
                     change,
                     deadline,
-                    command -> headers.part(EmergencyParameter.apply(request, command), request, content, attempt));
+                    command -> headers.part(
+                            EmergencyParameter.apply(request, ChangeCensus.attach(census, untried, command)),
+                            request,
+                            content,
+                            attempt));
         });
-        return requireCommitted(request, change, proposed);
+        try {
+            return requireCommitted(request, change, proposed);
+        } catch (Problem refusal) {
+            throw ChangeObstacles.explained(refusal, request, change, census);
+        }
+    }
+
+    private static void requireKnownTargets(Caller caller, Optional<Census> census, List<String> untried) {
+        if (!untried.isEmpty()) {
+            Census taken = census.orElseThrow(() -> Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED));
+            TargetJson.requireKnown(caller, taken, untried, why -> Problem.field("/untried", why));
+        }
     }
 
     /** Checks the caller's permissions and the individual values of a new change. */
-    void validate(ApiRequest request, ConfigProposer.Request change) {
+    public void validate(ApiRequest request, ConfigProposer.Request change) {
         requireRights(request.caller(), Verb.WRITE, change);
         UnsealGuard.check(request, change.changes(), change.timeout());
         if (change.changes().stream().flatMap(wanted -> wanted.json().stream()).anyMatch(SealedText::occursIn)) {
@@ -93,7 +125,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
                 .forEach(application -> request.caller().require(CommandNeeds.ofApplicationSchema(application)));
     }
 
-    static Agreed requireCommitted(
+    public static Agreed requireCommitted(
             ApiRequest request, ConfigProposer.Request change, ConfigProposer.Proposed proposed) {
         if (proposed.agreement() instanceof Agreement.Committed committed) {
             return new Agreed(committed, proposed.replayed());
@@ -103,7 +135,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
     }
 
     /** Proposes the change again whenever another change has overtaken its check. Such a refusal is final, so no attempt applies twice. */
-    ConfigProposer.Proposed propose(
+    public ConfigProposer.Proposed propose(
             ApiRequest request, ConfigProposer.Request change, long start, LongFunction<Submission> checkedAttempt) {
         long deadline = start + change.timeout().toNanos();
         for (long attempt = 0; ; attempt++) {
@@ -121,7 +153,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
         }
     }
 
-    static boolean isDryRun(Params params) {
+    public static boolean isDryRun(Params params) {
         if (params.flag(EFFECT) && !params.flag(DRY_RUN)) {
             throw Problem.parameter(EFFECT, "The parameter effect requires dry_run=true.");
         }
@@ -129,7 +161,12 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
     }
 
     /** Checks a change against the newest state and this node's validators, without proposing it. */
-    Answer dryRun(ApiRequest request, ConfigProposer.Request change) {
+    public Answer dryRun(ApiRequest request, ConfigProposer.Request change) {
+        return dryRun(request, change, List.of());
+    }
+
+    /** @param untried the names of the targets that the caller would accept without a canary */
+    public Answer dryRun(ApiRequest request, ConfigProposer.Request change, List<String> untried) {
         requireRights(request.caller(), Verb.READ, change);
         UnsealGuard.check(request, change.changes(), change.timeout());
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
@@ -145,11 +182,24 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
             applications.requireValid(request, read, change, layers);
             JsonWriter json = new JsonWriter(512).object();
             paths(json, change.changes());
-            if (request.someParams(List.of(EFFECT)).flag(EFFECT)) {
+            boolean withEffect = request.someParams(List.of(EFFECT)).flag(EFFECT);
+            Optional<Census> census = withEffect || change.plan().isPresent()
+                    ? censuses.take(request.caller(), read, change)
+                    : Optional.empty();
+            requireKnownTargets(request.caller(), census, untried);
+            census.map(taken -> new TargetRules(read.view(), read.revision(), change.paths(), taken, List.of()))
+                    .ifPresent(rules -> TargetJson.write(
+                            json,
+                            request.caller(),
+                            rules,
+                            TargetMarks.NONE.accepting(
+                                    rules.named(untried),
+                                    TargetMarks.Acceptance.by(request.caller().user()))));
+            if (withEffect) {
                 boolean withValues =
                         request.someParams(List.of(ChangeEffect.VALUES)).flag(ChangeEffect.VALUES);
                 new ChangeEffect(layers, json, withValues).write(change.changes());
-                ChangeObstacles.write(json, request.caller(), read, change);
+                ChangeObstacles.write(json, request.caller(), read, change, census);
             }
             return Answer.json(200, json.end()).revision(read.revision());
         }
@@ -168,7 +218,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
         return layer -> caller.may(HistoryRedactor.toOpen(layer));
     }
 
-    void requireValid(Caller caller, ConfigProposer.Request change) {
+    public void requireValid(Caller caller, ConfigProposer.Request change) {
         List<Fault> faults = proposer.check(change.changes(), mayOpen(caller));
         if (!faults.isEmpty()) {
             throw rejected(faults);
@@ -183,7 +233,7 @@ public record ConfigChanges(ConfigProposer proposer, ApplicationGate application
     }
 
     /** A command of the caller that another path can be in the way of. */
-    static Outcomes.Asked asked(Caller caller, Command command) {
+    public static Outcomes.Asked asked(Caller caller, Command command) {
         return Outcomes.Asked.of(command).byReaderOf(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
     }
 

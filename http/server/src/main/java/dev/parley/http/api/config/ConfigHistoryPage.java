@@ -1,7 +1,9 @@
 package dev.parley.http.api.config;
 
+import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadableFilter;
+import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
@@ -60,7 +62,7 @@ final class ConfigHistoryPage {
                 case ConfigHistoryItem.Write write -> write(write);
                 case ConfigHistoryItem.RolloutStep step -> write(step);
             }
-            item.clearance().ifPresent(clearance -> ReviewJson.clearance(json, clearance));
+            item.clearance().ifPresent(clearance -> ConfigJson.clearance(json, clearance));
             json.end();
         }
         written += items.size();
@@ -85,7 +87,7 @@ final class ConfigHistoryPage {
 
     private void write(ConfigHistoryItem.RolloutStep step) {
         json.name("type").text("rollout").name("rollout").text(Long.toString(step.rollout()));
-        json.name("state").text(RolloutJson.state(step.state())).name("stage").number(step.stage());
+        json.name("state").text(ConfigJson.state(step.state())).name("stage").number(step.stage());
         if (!step.reason().isEmpty() && isReasonVisible.computeIfAbsent(step.rollout(), this::maySeeReason)) {
             json.name("reason").text(step.reason());
         }
@@ -98,7 +100,7 @@ final class ConfigHistoryPage {
     private boolean maySeeReason(long id) {
         return filter.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL))
                 || Rollouts.find(state, id)
-                        .filter(rollout -> ConfigRolloutResource.mayRead(filter.caller(), rollout))
+                        .filter(rollout -> RolloutAccess.mayRead(filter.caller(), rollout))
                         .isPresent();
     }
 

@@ -129,7 +129,7 @@ public final class ConfigReleaseResource implements Resource {
     }
 
     /** Computes the changes of a rollback that is part of another request's body. */
-    static List<ConfigChange> rollbackChanges(ApiRequest request, JsonObject rollback, Duration timeout) {
+    public static List<ConfigChange> rollbackChanges(ApiRequest request, JsonObject rollback, Duration timeout) {
         Rollback back = Rollback.of(rollback.only(List.of("path", "prefix", "revision")));
         request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, back.range()));
         request.caller().require(Need.of(Verb.READ, AccessKind.CONFIG, back.range()));

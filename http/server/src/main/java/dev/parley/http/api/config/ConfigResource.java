@@ -5,6 +5,7 @@ import dev.parley.coordination.config.ConfigProposer.AppliedBy;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
+import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
@@ -32,6 +33,7 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Version;
@@ -42,6 +44,7 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code /v1/config/<path>}: one entry of the configuration, changed by agreement of the members. */
@@ -61,9 +64,10 @@ public final class ConfigResource implements Resource {
     private final ConfigChanges changes;
     private final LongPoll longPoll;
     private final ConfigClients clients;
+    private final InstanceRegistry instances;
 
-    public ConfigResource(ConfigChanges changes, LongPoll longPoll, ConfigClients clients) {
-
+    public ConfigResource(ConfigChanges changes, LongPoll longPoll, ConfigClients clients, InstanceRegistry instances) {
+        this.instances = instances;
         this.changes = changes;
         this.longPoll = longPoll;
         this.clients = clients;
@@ -91,8 +95,12 @@ public final class ConfigResource implements Resource {
             var redactor = new HistoryRedactor(request.caller());
             return ConfigReads.answer(level, seen, read -> evaluate(redactor.redact(read), path, conditions));
         }
-        return longPoll.on(seen)
+        Supplier<Answer> answer = () -> longPoll.on(seen)
                 .await(request, level, Keyspace.CONFIG, path, wait.get(), read -> evaluate(read, path, conditions));
+        return instances
+                .visitOfPaths(request, params, KeyRange.single(path))
+                .map(visit -> visit.during(answer))
+                .orElseGet(answer);
     }
 
     private static Answer evaluate(OpenRead read, Key path, Conditions conditions) {
@@ -160,7 +168,7 @@ public final class ConfigResource implements Resource {
                 "Parley-Deleted", changed(request.replica(), path, agreed).isPresent() ? 1 : 0);
     }
 
-    static String comment(Params params) {
+    public static String comment(Params params) {
         String comment = params.text("comment").orElse("");
         if (comment.length() > COMMENT_CHARS_MAX) {
             throw Problem.parameter("comment", "comment must be at most " + COMMENT_CHARS_MAX + " characters long.");

@@ -2,6 +2,8 @@ package dev.parley.http.api.config;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dev.parley.http.api.instance.InstanceRegistry;
+import dev.parley.http.api.instance.SessionRead;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -31,8 +34,10 @@ public final class DigestReads {
 
     private final LongPoll longPoll;
     private final ConfigClients clients;
+    private final InstanceRegistry instances;
 
-    public DigestReads(LongPoll longPoll, ConfigClients clients) {
+    public DigestReads(LongPoll longPoll, ConfigClients clients, InstanceRegistry instances) {
+        this.instances = instances;
         this.longPoll = longPoll;
         this.clients = clients;
     }
@@ -41,15 +46,60 @@ public final class DigestReads {
         return new PendingRead(request, params);
     }
 
+    /**
+     * As {@link PendingRead#start}, for a named client of layers, which {@code evaluate} applies the roll-outs for.
+     *
+     * @param isCurrent whether this request has already proven that the node's state is current
+     * @param mustEnd ends a long poll before its time
+     */
+    CompletableFuture<Supplier<Answer>> startForInstance(
+            ApiRequest request,
+            ReadLevel level,
+            boolean isCurrent,
+            List<KeyRange> ranges,
+            BooleanSupplier mustEnd,
+            Function<OpenRead, Answer> evaluate) {
+        Supplier<OpenRead> open = () -> isCurrent ? level.reopen(request.replica()) : level.open(request.replica());
+        Optional<Duration> wait = waitOf(request, level);
+        if (wait.isPresent()) {
+            // A wait for the trails of roll-outs also notices changes of the stable values.
+            return longPoll.on(request.replica())
+                    .whenModified(
+                            request,
+                            level,
+                            Keyspace.CONFIG_TRAIL,
+                            ranges,
+                            new LongPoll.Wait(wait.get(), open, mustEnd),
+                            evaluate);
+        }
+        try (OpenRead read = open.get()) {
+            Answer answer = evaluate.apply(read);
+            return CompletableFuture.completedFuture(() -> answer);
+        }
+    }
+
+    private static Optional<Duration> waitOf(ApiRequest request, ReadLevel level) {
+        return Preferences.wait(request)
+                .filter(wait ->
+                        request.hasHeader("If-None-Match") && level.revision().isEmpty());
+    }
+
+    /** An evaluation for a client that no roll-out has to be told of. */
+    DigestEvaluation evaluation(ApiRequest request, OpenRead read) {
+        return new DigestEvaluation(request, read, Optional.empty(), clients.reader());
+    }
+
     /** The read of one request. */
     final class PendingRead {
         private final ApiRequest request;
+        private final Params params;
         private final ReadLevel level;
         private final Optional<SessionRead> session;
         private final Replica seen;
 
         private PendingRead(ApiRequest request, Params params) {
             this.request = request;
+            this.params = params;
             level = ReadLevel.of(params);
             session = SessionRead.of(request, params);
             seen = session.map(own -> own.viewOf(request.replica()))
@@ -62,11 +112,13 @@ public final class DigestReads {
          * @param ranges the paths whose change can alter the response
          */
         CompletableFuture<Supplier<Answer>> start(List<KeyRange> ranges, Function<OpenRead, Answer> evaluate) {
-            Optional<Duration> wait = Preferences.wait(request);
-            if (wait.isPresent()
-                    && request.hasHeader("If-None-Match")
-                    && level.revision().isEmpty()) {
-                return longPoll.on(seen).whenModified(request, level, Keyspace.CONFIG, ranges, wait.get(), evaluate);
+            Optional<Duration> wait = waitOf(request, level);
+            if (wait.isPresent()) {
+                Optional<InstanceRegistry.Visit> visit = instances.visitOfPaths(request, params, ranges.getFirst());
+                var waiting = new LongPoll.Wait(wait.get(), () -> level.open(seen), () -> false);
+                return longPoll.on(seen)
+                        .whenModified(request, level, Keyspace.CONFIG, ranges, waiting, evaluate)
+                        .whenComplete((answer, failure) -> visit.ifPresent(InstanceRegistry.Visit::end));
             }
             Answer answer = ConfigReads.answer(level, seen, evaluate);
             return CompletableFuture.completedFuture(() -> answer);

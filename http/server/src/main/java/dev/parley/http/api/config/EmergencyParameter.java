@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The query parameter with which a change of the configuration overrides protections and freezes. */
-final class EmergencyParameter {
-    static final String NAME = "emergency";
+public final class EmergencyParameter {
+    public static final String NAME = "emergency";
 
     private EmergencyParameter() {}
 
     /** Wraps the command in an override if the request declares an emergency. */
-    static Command apply(Request request, Command command) {
+    public static Command apply(Request request, Command command) {
         Optional<String> reason = request.someParams(List.of(NAME)).text(NAME);
         if (reason.isEmpty()) {
             return command;

@@ -2,6 +2,7 @@ package dev.parley.http.api.config;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.Hashing;
 import com.google.common.primitives.Ints;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.read.OpenRead;
@@ -19,6 +20,7 @@ import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +30,11 @@ import java.util.function.LongConsumer;
 /**
  * Remembers recent merges, because a change makes every instance of an application read the same layers at the same moment. Thread-safe.
  *
- * <p>At one revision, clients can differ only in the paths that roll-outs have touched. Each read therefore looks up just those paths, which
- * also records the client as a reader of a roll-out, and shares the merge with all clients that see the same versions of them. Permissions
+ * <p>At one revision, clients can differ only in the paths that roll-outs have touched. Each read therefore looks up just those paths,
+ * and shares the merge with all clients that see the same versions of them. Permissions
  * are checked for each read.
  */
-final class MergeCache {
+public final class MergeCache {
     /** Roughly what a cache entry takes besides its keys and values, and what each of those takes besides its bytes. */
     private static final int OVERHEAD_BYTES = 256;
 
@@ -58,13 +60,19 @@ final class MergeCache {
      * @param digest the {@code ETag} of the layers
      * @param needs the permissions to read the layers; waiting clients remember them, and so share these objects
      * @param withSecrets the layers that have sealed values
+     * @param layerHashes one for each of the requested prefixes; 0 for a layer without entries
      */
-    record Result(
-            ApplicationLayers layers, String digest, List<Need> needs, List<ConfigLayer> withSecrets, long heapBytes) {}
+    public record Result(
+            ApplicationLayers layers,
+            String digest,
+            List<Need> needs,
+            List<ConfigLayer> withSecrets,
+            List<Integer> layerHashes,
+            long heapBytes) {}
 
     private final Cache<Layers, List<Key>> rolledOutPaths = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
-            .maximumWeight(MemoryBudget.MERGED_LAYERS.bytes() / 4)
+            .maximumWeight(MemoryBudget.MERGED_LAYERS.bytes() / 8)
             .weigher((Layers layers, List<Key> paths) -> Ints.saturatedCast(layers.heapBytes()
                     + paths.stream()
                             .mapToLong(path -> OVERHEAD_BYTES + path.bytes().size())
@@ -79,7 +87,7 @@ final class MergeCache {
             .build();
 
     /** As {@link LayerReader#merge}. */
-    Result merge(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
+    public Result merge(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
         if (isFromArchive(read)) {
             return mergeNow(read, prefixes, reserveHeap);
         }
@@ -129,7 +137,25 @@ final class MergeCache {
         var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
         // Layers with secrets are kept twice: sealed and opened.
         long heapBytes = merged.heapBytes() * (withSecrets.isEmpty() ? 1 : 2);
-        return new Result(layers, etag(merged), needs, withSecrets, heapBytes);
+        return new Result(layers, etag(merged), needs, withSecrets, layerHashes(prefixes, merged.layers()), heapBytes);
+    }
+
+    /** A change in one layer can alter the order of another layer's entries, so the order does not count. */
+    private static List<Integer> layerHashes(List<Bytes> prefixes, List<ConfigLayer> layers) {
+        Map<String, Integer> hashes = new HashMap<>();
+        layers.forEach(layer -> layer.entries()
+                .forEach((entry, json) -> hashes.merge(
+                        layer.prefix(),
+                        Hashing.murmur3_32_fixed()
+                                .newHasher()
+                                .putUnencodedChars(entry)
+                                .putBytes(json.unsafeArray())
+                                .hash()
+                                .asInt(),
+                        Integer::sum)));
+        return prefixes.stream()
+                .map(prefix -> hashes.getOrDefault(prefix.utf8(), 0))
+                .toList();
     }
 
     /** During a rolling upgrade, an old and a new node must not give the same tag to different bodies. */

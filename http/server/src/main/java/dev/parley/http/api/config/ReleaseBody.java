@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** The fields that the bodies of releases and roll-outs share. */
-record ReleaseBody(List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged) {
+public record ReleaseBody(List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged) {
     /** The comment and the stages are stored with every path. This bounds their sum for proposals of more than 1,000 changes. */
     private static final int REPEATED_BYTES_MAX = 16 << 20;
 
     /** @param body whose unknown fields the caller has refused */
-    static ReleaseBody read(Request request, JsonObject body) {
+    public static ReleaseBody read(Request request, JsonObject body) {
         List<ConfigChange> changes = body.objects("changes", Limits.CHANGES_PER_PROPOSAL_MAX).stream()
                 .map(ReleaseBody::change)
                 .toList();
@@ -34,7 +34,7 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
     }
 
     /** Reads the other fields for changes that the server has worked out. */
-    static ReleaseBody read(Request request, JsonObject body, List<ConfigChange> changes) {
+    public static ReleaseBody read(Request request, JsonObject body, List<ConfigChange> changes) {
         check(request, changes);
         Optional<UnchangedSince> unchanged =
                 body.has("unchanged") ? Optional.of(unchanged(body.object("unchanged"))) : Optional.empty();
@@ -118,7 +118,7 @@ record ReleaseBody(List<ConfigChange> changes, String comment, Optional<Unchange
     }
 
     /** @param plan of a roll-out; empty for a release */
-    ConfigProposer.Request proposal(Request request, Params params, Optional<RolloutPlan> plan) {
+    public ConfigProposer.Request proposal(Request request, Params params, Optional<RolloutPlan> plan) {
         BinaryWriter repeated = new BinaryWriter(256).text(comment);
         plan.ifPresent(stages -> stages.writeTo(repeated));
         int bytesMax = REPEATED_BYTES_MAX / changes.size();

@@ -91,6 +91,14 @@ public final class LongPoll {
     }
 
     /**
+     * How a poll waits.
+     *
+     * @param first opens the state for the first evaluation
+     * @param mustEnd ends the wait before its {@code limit}; is asked periodically on any thread, and must stay true once it is
+     */
+    public record Wait(Duration limit, Supplier<OpenRead> first, BooleanSupplier mustEnd) {}
+
+    /**
      * Evaluates a read now, and again after each change in the ranges, until it gives another status than 304 or {@code wait} has passed. No
      * thread waits between the evaluations.
      *
@@ -102,11 +110,11 @@ public final class LongPoll {
             ReadLevel level,
             Keyspace keyspace,
             List<KeyRange> ranges,
-            Duration wait,
+            Wait wait,
             Function<OpenRead, Answer> evaluate) {
         var subject = SUBJECTS.intern(new SharedWaits.Subject(keyspace, ranges, replica instanceof ClientReplica));
-        var poll = new RangePoll(request, level, subject, wait, evaluate);
-        poll.proceed(() -> level.open(replica));
+        var poll = new RangePoll(request, level, subject, wait.limit(), wait.mustEnd(), evaluate);
+        poll.proceed(wait.first());
         return poll.response;
     }
 
@@ -117,6 +125,7 @@ public final class LongPoll {
         private final ReadLevel level;
         private final SharedWaits.Subject subject;
         private final Duration wait;
+        private final BooleanSupplier mustEnd;
         private final Function<OpenRead, Answer> evaluate;
         private final long deadline;
         private long waitingSince;
@@ -126,7 +135,9 @@ public final class LongPoll {
                 ReadLevel level,
                 SharedWaits.Subject subject,
                 Duration wait,
+                BooleanSupplier mustEnd,
                 Function<OpenRead, Answer> evaluate) {
+            this.mustEnd = mustEnd;
             this.request = request;
             this.level = level;
             this.subject = subject;
@@ -160,7 +171,7 @@ public final class LongPoll {
 
         @Override
         public long nanosLeft() {
-            return deadline - nanos.getAsLong();
+            return mustEnd.getAsBoolean() ? 0 : deadline - nanos.getAsLong();
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code /v1/watch} and {@code /v1/config-watch}: the changes of a range as they happen, as a stream or one revision at a time. */
@@ -44,8 +46,10 @@ public final class WatchResource implements Resource {
     private final WatchService desk;
     private final String node;
     private final ConfigClients clients;
+    private final InstanceRegistry instances;
 
-    public WatchResource(WatchService desk, String node, ConfigClients clients) {
+    public WatchResource(WatchService desk, String node, ConfigClients clients, InstanceRegistry instances) {
+        this.instances = instances;
         this.desk = desk;
         this.node = node;
         this.clients = clients;
@@ -131,7 +135,10 @@ public final class WatchResource implements Resource {
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();
-            return readable.mark(seen.answer(request, read, range, feed, wait, snapshot));
+            Supplier<Answer> answer = () -> readable.mark(seen.answer(request, read, range, feed, wait, snapshot));
+            Optional<InstanceRegistry.Visit> visit =
+                    config ? instances.visitOfPaths(request, params, range.range()) : Optional.empty();
+            return visit.map(begun -> begun.during(answer)).orElseGet(answer);
         }
     }
 

@@ -91,7 +91,8 @@ class ConfigReleaseResourceTest {
             String rest = target.startsWith(ROLLOUTS) ? STAGES : "";
             HttpReply good = post(target, body("dry/port", "80", rest + unchanged("dry/", revision)));
             assertEquals(200, good.status(), good::toString);
-            assertEquals("{\"paths\":[\"dry/port\"]}", good.body());
+            assertEquals("[\"dry/port\"]", good.json().get("paths").toString());
+            assertEquals(target.startsWith(ROLLOUTS) ? 2 : 1, good.json().size());
 
             HttpReply invalid = post(target, body("dry/port", "'http'", rest));
             assertEquals(422, invalid.status());

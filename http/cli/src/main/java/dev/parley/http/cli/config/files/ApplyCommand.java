@@ -2,7 +2,7 @@ package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.http.api.config.PipelineWrites;
+import dev.parley.http.api.overview.PipelineWrites;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FreeText;

@@ -1,0 +1,101 @@
+package dev.parley.http.api.config;
+
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.coordination.secret.SealingFailure;
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.instance.FleetDirectory;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.fleet.TargetSurvey;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.ConfigCommand;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.WithCensus;
+import dev.parley.store.config.ConfigLevel;
+import dev.parley.store.config.ProtectionCheck;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ConfigEntry;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes the census of a change that a request asks for, if the change is a roll-out or a protection wants it to be one. */
+public record ChangeCensus(FleetDirectory directory, SealingKeys keys) {
+    /** Empty if the change needs no census, or if a node of an older version could not read one. */
+    public Optional<Census> take(ApiRequest request, ConfigProposer.Request change) {
+        if (change.plan().isEmpty() && !mayNeedRollout(request, change)) {
+            return Optional.empty();
+        }
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
+            return take(request.caller(), read, change);
+        }
+    }
+
+    /** Most changes are neither staged nor protected, and need not wait for the other nodes to find that out. */
+    private static boolean mayNeedRollout(ApiRequest request, ConfigProposer.Request change) {
+        return request.replica()
+                .view()
+                .map(newest -> {
+                    try (StateView view = newest) {
+                        return needsRollout(view, view.position().revision(), change);
+                    }
+                })
+                .orElse(false);
+    }
+
+    private static boolean needsRollout(MapView view, long revision, ConfigProposer.Request change) {
+        return ProtectionCheck.ofPaths(view, revision, change.paths())
+                .planRefusal(Optional.empty())
+                .isPresent();
+    }
+
+    Optional<Census> take(Caller caller, OpenRead read, ConfigProposer.Request change) {
+        if (!ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_TARGETS)) {
+            if (change.plan().filter(RolloutPlan::countsInstances).isPresent()) {
+                throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
+            }
+            return Optional.empty();
+        }
+        if (change.plan().isEmpty() && !needsRollout(read.view(), read.revision(), change)) {
+            return Optional.empty();
+        }
+        Census census = new TargetSurvey(read.view(), read.revision(), change.changes(), directory.fleet(read.view()))
+                .take(change.plan());
+        boolean onlyReseals = change.changes().stream().allMatch(wanted -> reseals(caller, read, wanted));
+        return Optional.of(onlyReseals ? census.withResealedAt(read.revision()) : census);
+    }
+
+    /** Only a caller who may open the secrets learns that they are equal, or sealing a guess would test it. */
+    private boolean reseals(Caller caller, OpenRead read, ConfigCommand.ConfigChange change) {
+        Optional<String> layer = SealedText.layerOf(change.path().toString()).filter(ConfigChanges.mayOpen(caller));
+        Optional<Bytes> stored = read.get(Keyspace.CONFIG, change.path())
+                .map(live -> ConfigEntry.of(live).json());
+        if (layer.isEmpty()
+                || stored.isEmpty()
+                || change.json().filter(SealedText::needsOpening).isEmpty()
+                || !SealedText.needsOpening(stored.get())) {
+            return false;
+        }
+        try {
+            return keys.openStored(layer.get(), stored.get())
+                    .equals(keys.openStored(layer.get(), change.json().get()));
+        } catch (SealingFailure unreadable) {
+            return false;
+        }
+    }
+
+    /** Adds the census to the command of a change, a review or an approval. */
+    public static Command attach(Optional<Census> census, List<String> untried, Command command) {
+        return census.<Command>map(taken -> new WithCensus(taken, untried, (Command.ClientCommand) command))
+                .orElse(command);
+    }
+}

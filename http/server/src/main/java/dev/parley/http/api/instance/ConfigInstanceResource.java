@@ -1,0 +1,192 @@
+package dev.parley.http.api.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.cluster.InternalAnswers;
+import dev.parley.http.api.cluster.InternalResource;
+import dev.parley.http.api.instance.InstanceRegistry.Selection;
+import dev.parley.http.api.read.NameLists;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.fleet.Sighting;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ResourceNames;
+import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.view.Members;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** {@code /v1/config-instances}: asks every node which instances it has seen, and lists or counts them with their states. */
+public final class ConfigInstanceResource implements Resource {
+    private static final String INTERNAL_PATH = FleetDirectory.INTERNAL_PATH;
+    private static final List<String> PARAMETERS = Stream.concat(
+                    Stream.of("profiles", "limit", "after"), ReadLevel.NEWEST.stream())
+            .toList();
+    private static final long LIMIT_DEFAULT = 100;
+    private static final long LIMIT_MAX = 1_000;
+
+    private final FleetDirectory directory;
+    private final LayerDigests digests;
+    private final ExposureCache exposures;
+    private final InternalAnswers internal;
+    private final LongSupplier epochMillis;
+
+    public ConfigInstanceResource(
+            FleetDirectory directory,
+            LayerDigests digests,
+            ExposureCache exposures,
+            InternalAnswers internal,
+            LongSupplier epochMillis) {
+        this.directory = directory;
+        this.digests = digests;
+        this.exposures = exposures;
+        this.internal = internal;
+        this.epochMillis = epochMillis;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.replicated(
+                                "/v1/config-instances/<application>",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.DATA)
+                        .get(this::list),
+                Route.local(INTERNAL_PATH + "/<application>", RouteRights.NODES, AuditClass.NONE)
+                        .undescribed()
+                        .get(this::listOwn),
+                Route.replicated("/v1/config-instances", RouteRights.some(AccessKind.CONFIG), AuditClass.DATA)
+                        .get(this::count),
+                Route.local(INTERNAL_PATH, RouteRights.NODES, AuditClass.NONE)
+                        .undescribed()
+                        .get(this::census));
+    }
+
+    private static Selection selection(Context ctx, Params params) {
+        return new Selection(
+                ResourceNames.ofPath(ctx.pathParam("application")),
+                params.text("profiles")
+                        .map(list -> NameLists.profiles(list, why -> Problem.parameter("profiles", why)))
+                        .orElse(List.of()),
+                params.text("after").orElse(""),
+                params.number("limit", 1, LIMIT_MAX).orElse(LIMIT_DEFAULT).intValue());
+    }
+
+    private Answer listOwn(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        InternalResource.requireSecret(request, internal);
+        JsonNode sightings =
+                FleetDirectory.JSON.valueToTree(directory.own().sightings(selection(ctx, request.params(PARAMETERS))));
+        return Answer.of(200).body(Answer.JSON, sightings.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Answer census(Context ctx) {
+        InternalResource.requireSecret(ApiRequest.of(ctx), internal);
+        try {
+            return Answer.of(200)
+                    .body(
+                            Answer.JSON,
+                            FleetDirectory.JSON.writeValueAsBytes(
+                                    directory.own().roster()));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private Answer count(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
+            var counts = new InstanceCounts(request);
+            JsonWriter json = new JsonWriter(4 << 10).object();
+            json.name("revision").number(read.revision()).name("unreachable").array();
+            directory
+                    .askOthers(Members.all(read.view()), INTERNAL_PATH, InstanceRegistry.Roster.class)
+                    .forEach((node, response) -> response.join().ifPresentOrElse(counts::add, () -> json.text(node)));
+            counts.add(directory.own().roster());
+            counts.write(json.endArray(), read, digests, exposures);
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(PARAMETERS);
+        Selection selection = selection(ctx, params);
+        requirePermission(request.caller(), selection);
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            List<Sighting> sightings = new ArrayList<>();
+            JsonWriter json =
+                    new JsonWriter(4 << 10).object().name("unreachable").array();
+            directory
+                    .askOthers(Members.all(read.view()), internalTarget(selection), Sighting[].class)
+                    .forEach((node, response) -> response.join()
+                            .ifPresentOrElse(found -> sightings.addAll(List.of(found)), () -> json.text(node)));
+            sightings.addAll(directory.own().sightings(selection));
+            List<Sighting> page = selection.page(sightings.stream());
+
+            var states = new InstanceStates(request, read, digests, exposures, selection.application());
+            json.endArray().name("items").array();
+            page.stream().limit(selection.limit()).forEach(sighting -> write(json, sighting, states.of(sighting)));
+            boolean more = page.size() > selection.limit();
+            json.endArray()
+                    .name("revision")
+                    .number(read.revision())
+                    .name("more")
+                    .bool(more)
+                    .name("next");
+            if (more) {
+                json.text(page.get(selection.limit() - 1).key());
+            } else {
+                json.nothing();
+            }
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+
+    private static void requirePermission(Caller caller, Selection selection) {
+        Stream<String> prefixes = selection.profiles().isEmpty()
+                ? Stream.of(selection.application() + "/")
+                : selection.profiles().stream().map(profile -> LayerNames.prefix(selection.application(), profile));
+        prefixes.forEach(
+                prefix -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)))));
+    }
+
+    private static String internalTarget(Selection selection) {
+        return INTERNAL_PATH + "/" + selection.application() + "?limit=" + selection.limit()
+                + "&after=" + URLEncoder.encode(selection.after(), StandardCharsets.UTF_8)
+                + (selection.profiles().isEmpty() ? "" : "&profiles=" + String.join(",", selection.profiles()));
+    }
+
+    private void write(JsonWriter json, Sighting sighting, InstanceStates.Status status) {
+        json.object().name("client").text(sighting.name());
+        json.name("labels").text(String.join(",", sighting.labels()));
+        json.name("profiles").text(String.join(",", sighting.profiles()));
+        json.name("node").text(sighting.node());
+        json.name("last_seen").text(Times.format(epochMillis.getAsLong() - sighting.absentMillis()));
+        json.name("state").text(status.state().name().toLowerCase(Locale.ROOT));
+        status.rejection().ifPresent(reason -> json.name("reason").text(reason));
+        json.end();
+    }
+}

@@ -1,0 +1,252 @@
+package dev.parley.http.api.instance;
+
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.RolloutAccess;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.fleet.InstanceIdentity;
+import dev.parley.http.fleet.Sighting;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Limits;
+import dev.parley.store.data.SystemKeys;
+import dev.parley.store.rollout.ClientMap;
+import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.rollout.Target;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.ConfigAck;
+import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.Rollouts.Said;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Works out the states of an application's instances from their reports, at one revision. One request uses an object of this class. */
+final class InstanceStates {
+    enum State {
+        CURRENT,
+        BEHIND,
+        CANARY,
+        REJECTED,
+        /** The cluster may have evicted the report of the instance. */
+        UNKNOWN,
+        GONE
+    }
+
+    /** @param rejection why the instance rejects its configuration, or did so before it went away */
+    record Status(State state, Optional<String> rejection) {}
+
+    /**
+     * What all instances have in common about a layer.
+     *
+     * @param rolledOut the paths whose versions depend on the client
+     * @param lastWrite the newest revision among the other paths
+     * @param lastChange the newest revision among all entries and their roll-outs' trails
+     * @param size the number of those entries and trails
+     */
+    private record Layer(
+            Bytes prefix,
+            Set<PathTrail.Passage> rollouts,
+            Set<Key> rolledOut,
+            long lastWrite,
+            long lastChange,
+            long size) {}
+
+    private final ApiRequest request;
+    private final OpenRead read;
+    private final LayerDigests digests;
+    private final ExposureCache exposures;
+    private final String application;
+    private final Map<String, Layer> layersByPrefix = new HashMap<>();
+
+    InstanceStates(
+            ApiRequest request, OpenRead read, LayerDigests digests, ExposureCache exposures, String application) {
+        this.exposures = exposures;
+        this.request = request;
+        this.read = read;
+        this.digests = digests;
+        this.application = application;
+    }
+
+    Status of(Sighting sighting) {
+        var client = new ConfigClient(sighting.name(), sighting.labels());
+        List<Layer> layers = readableLayers(sighting.profiles());
+        Status own = sighting.known().standing() == Sighting.Standing.UNREPORTED
+                ? fromAcks(client, layers)
+                : fromPoll(sighting, layers);
+        List<PathTrail.Passage> rollouts =
+                layers.stream().flatMap(layer -> layer.rollouts().stream()).toList();
+        Optional<String> rejection = own.rejection().or(() -> rollouts.stream()
+                .flatMap(rollout -> rejection(rollout, client).stream())
+                .findFirst());
+        if (sighting.hasGone()) {
+            return new Status(State.GONE, rejection);
+        }
+        if (rejection.isPresent()) {
+            return new Status(State.REJECTED, rejection);
+        }
+        return own.state() == State.CURRENT && !rollouts.isEmpty() && isCanary(sighting, client, layers)
+                ? new Status(State.CANARY, rejection)
+                : own;
+    }
+
+    private Optional<String> rejection(PathTrail.Passage rollout, ConfigClient client) {
+        return Rollouts.reader(read.view(), rollout.rollout(), client.name())
+                .filter(reader -> reader.said() == Said.REJECTED)
+                .flatMap(reader -> Rollouts.find(read.view(), rollout.rollout())
+                        .map(found -> RolloutAccess.visibleReason(request.caller(), found, reader.reason())));
+    }
+
+    private boolean isCanary(Sighting sighting, ConfigClient client, List<Layer> layers) {
+        List<String> prefixes =
+                layers.stream().map(layer -> layer.prefix().utf8()).toList();
+        var instance = new InstanceIdentity(
+                client,
+                "",
+                Target.of(application, sighting.profiles()),
+                prefixes,
+                sighting.known().scope());
+        return !exposures.of(read, instance).delivered().isEmpty();
+    }
+
+    /** An instance that reports in its polls has told its node, so its state does not depend on stored reports. */
+    private Status fromPoll(Sighting sighting, List<Layer> readable) {
+        return switch (sighting.known().standing()) {
+            case REJECTED -> {
+                boolean mayReadAll = LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
+                        .map(Bytes::utf8)
+                        .allMatch(prefix -> readable.stream()
+                                        .anyMatch(layer -> layer.prefix().equals(prefix))
+                                || read.view().count(Keyspace.CONFIG, KeyRange.prefix(prefix), read.revision()) == 0);
+                yield new Status(
+                        State.REJECTED,
+                        Optional.of(mayReadAll ? sighting.known().reason() : "it rejected its configuration"));
+            }
+            case BEHIND -> new Status(State.BEHIND, Optional.empty());
+            case CURRENT, LEFT, UNREPORTED -> new Status(State.CURRENT, Optional.empty());
+        };
+    }
+
+    private Status fromAcks(ConfigClient client, List<Layer> layers) {
+        var seen = new ClientMap(read.view(), client, ClientMap.Reader.NOBODY);
+        Map<Bytes, ConfigAck> acks = acksOf(client, layers);
+        for (Layer layer : layers) {
+            ConfigAck ack = acks.get(layer.prefix());
+            if (ack != null && !ack.applied() && !hasChanged(seen, layer, ack.revision())) {
+                return new Status(State.REJECTED, Optional.of(ack.reason()));
+            }
+        }
+        // An instance reports on every layer that has changed, so its newest report also vouches for the others.
+        Optional<Long> newestAck =
+                acks.values().stream().map(ConfigAck::revision).max(Long::compare);
+        if (newestAck
+                .filter(revision -> layers.stream().anyMatch(layer -> hasChanged(seen, layer, revision)))
+                .isPresent()) {
+            return new Status(State.BEHIND, Optional.empty());
+        }
+        boolean lacksLatestReport = layers.stream()
+                .filter(layer -> layer.size() > 0)
+                .max(Comparator.comparingLong(Layer::lastChange))
+                .filter(latest -> !acks.containsKey(latest.prefix()))
+                .isPresent();
+        boolean evicts = SystemKeys.number(read.view(), SystemKeys.CONFIG_ACK_COUNT, 0) >= Limits.CONFIG_ACKS_MAX;
+        return new Status(lacksLatestReport && evicts ? State.UNKNOWN : State.CURRENT, Optional.empty());
+    }
+
+    /** A reason can quote values, so layers that the caller may not read are left out. */
+    private List<Layer> readableLayers(List<String> profiles) {
+        return LayerNames.prefixes(List.of(application), profiles).stream()
+                .filter(prefix -> request.caller()
+                        .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)))))
+                .map(prefix -> layersByPrefix.computeIfAbsent(prefix, absent -> readLayer(Bytes.utf8(prefix))))
+                .toList();
+    }
+
+    private Layer readLayer(Bytes prefix) {
+        KeyRange range = KeyRange.prefix(prefix);
+        Set<Key> rolledOut = new HashSet<>();
+        var revisions = new LongSummaryStatistics();
+        read.scan(Keyspace.CONFIG_TRAIL, range, false, (path, trail) -> {
+            revisions.accept(trail.modRevision());
+            return rolledOut.add(path);
+        });
+        long[] lastWrite = {0};
+        read.scan(Keyspace.CONFIG, range, false, (path, entry) -> {
+            revisions.accept(entry.modRevision());
+            if (!rolledOut.contains(path)) {
+                lastWrite[0] = Math.max(lastWrite[0], entry.modRevision());
+            }
+            return true;
+        });
+        return new Layer(
+                prefix,
+                Rollouts.passages(read.view(), range, read.revision()),
+                rolledOut,
+                lastWrite[0],
+                revisions.getMax(),
+                revisions.getCount());
+    }
+
+    private Map<Bytes, ConfigAck> acksOf(ConfigClient client, List<Layer> layers) {
+        Map<Bytes, ConfigAck> acks = new HashMap<>();
+        read.scan(Keyspace.CONFIG_ACK, ConfigAck.keysOf(client.name()), false, (key, live) -> {
+            ConfigAck ack = ConfigAck.of(live);
+            layers.stream()
+                    .map(Layer::prefix)
+                    .filter(prefix -> ack.scope().range().overlaps(KeyRange.prefix(prefix)))
+                    .forEach(prefix ->
+                            acks.merge(prefix, ack, (one, other) -> one.revision() > other.revision() ? one : other));
+            return true;
+        });
+        return acks;
+    }
+
+    /** Compares contents while the history has them, because writing the same value again changes nothing for an instance. */
+    private boolean hasChanged(ClientMap seen, Layer layer, long since) {
+        long compacted = ClusterState.compactionRevision(read.view());
+        // Most layers are untouched: nothing in them is newer than the report, and nothing was deleted.
+        if (layer.lastChange() <= since && layer.size() == sizeAt(layer, Math.max(since, compacted))) {
+            return false;
+        }
+        if (!digest(seen, layer, Math.max(since, compacted)).equals(digest(seen, layer, read.revision()))) {
+            return true;
+        }
+        return since < compacted
+                && (layer.lastWrite() > since
+                        || layer.rolledOut().stream()
+                                .flatMap(path -> seen.at(Keyspace.CONFIG, path, read.revision()).stream())
+                                .anyMatch(version -> version.modRevision() > since));
+    }
+
+    private long sizeAt(Layer layer, long revision) {
+        KeyRange range = KeyRange.prefix(layer.prefix());
+        return read.view().count(Keyspace.CONFIG, range, revision)
+                + read.view().count(Keyspace.CONFIG_TRAIL, range, revision);
+    }
+
+    private String digest(ClientMap seen, Layer layer, long revision) {
+        long[] reserved = {0};
+        try {
+            return digests.of(read.at(revision, seen), layer.prefix(), bytes -> {
+                request.heap().require(bytes);
+                reserved[0] += bytes;
+            });
+        } catch (UnrepresentableConfig unreadable) {
+            return ""; // no instance can have read this version of the layer
+        } finally {
+            request.heap().release(reserved[0]);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.parley.http.api.instance;
+
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Problem;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.canary.TargetMarks;
+import dev.parley.store.canary.TargetRules;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Texts;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.Target;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the member {@code targets} of a plan, a review or a roll-out. Targets that the caller may not read are counted, and not named. */
+public final class TargetJson {
+    private TargetJson() {}
+
+    public static void write(JsonWriter json, Caller caller, TargetRules rules, TargetMarks marks) {
+        Set<Target> untried = Set.copyOf(rules.untried(marks));
+        int omitted = 0;
+        json.name("targets").object().name("items").array();
+        for (Census.Group group : rules.census().groups()) {
+            Target target = group.target();
+            if (!mayRead(caller, target)) {
+                omitted++;
+                continue;
+            }
+            json.object().name("name").text(target.name());
+            if (target.hasLayers()) {
+                json.name("application").text(target.application());
+                json.name("profiles").text(String.join(",", target.profiles()));
+            }
+            json.name("instances").number(group.instances()).name("protected").bool(rules.isStaged(target));
+            boolean isTried = marks.tried().contains(target.name());
+            json.name("state").text(isTried ? "tried" : untried.contains(target) ? "untried" : "pending");
+            if (untried.contains(target)) {
+                rules.cover(group, marks)
+                        .ifPresent(cover ->
+                                writeCover(json, cover, marks.accepted().get(target.name())));
+            }
+            json.end();
+        }
+        json.endArray()
+                .name("untried")
+                .number(untried.size())
+                .name("omitted")
+                .number(omitted)
+                .end();
+    }
+
+    private static void writeCover(
+            JsonWriter json, TargetRules.Cover cover, TargetMarks.@Nullable Acceptance accepted) {
+        json.name("covered_by").text(cover.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        if (accepted != null && !accepted.isByReview()) {
+            json.name("accepted_by").text(accepted.user());
+        }
+    }
+
+    private static boolean mayRead(Caller caller, Target target) {
+        return target.profiles().stream()
+                .map(profile -> KeyRange.prefix(Bytes.utf8(LayerNames.prefix(target.application(), profile))))
+                .allMatch(layer -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, layer)));
+    }
+
+    /**
+     * Checks the names of targets that a request accepts without a canary. A name that the caller may not read is refused like an unknown one.
+     *
+     * @param problem gets the sentence that explains a refusal
+     */
+    public static void requireKnown(
+            Caller caller, Census census, List<String> names, Function<String, Problem> problem) {
+        for (String name : names) {
+            if (census.groups().stream()
+                    .map(Census.Group::target)
+                    .noneMatch(target -> target.isNamedBy(name) && mayRead(caller, target))) {
+                throw problem.apply("The change has no target named " + Texts.shortened(name, 200)
+                        + ". A target is written as application/profiles, such as orders/prod.");
+            }
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.parley.http.api.overview;
+
+import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.config.ApplicationReads;
+import dev.parley.http.api.config.ConfigAppListResource;
+import dev.parley.http.api.config.ConfigAppResource;
+import dev.parley.http.api.config.MergeCache;
+import dev.parley.http.api.read.NameLists;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.message.ResourceNames;
+import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.ProfilePaths;
+import dev.parley.store.view.Protections;
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * {@code /v1/config-overview}: the state of applications, for people. Unlike the routes that programs read their configuration from, it
+ * leaves out the layers that the caller may not read instead of refusing the request.
+ */
+public final class ConfigOverviewResource implements Resource {
+    private final MergeCache merges;
+
+    public ConfigOverviewResource(ApplicationReads applications) {
+        this.merges = applications.merges();
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.replicated("/v1/config-overview", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
+                        .get(ConfigOverviewResource::listLayers),
+                Route.replicated(
+                                "/v1/config-overview/<application>",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .get(this::getValues));
+    }
+
+    private static Answer listLayers(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = params(request, "application");
+        Optional<String> application = params.text("application");
+        if (!application.map(LayerNames::isApplication).orElse(true)) {
+            throw Problem.parameter("application", "application must be " + LayerNames.RULE + ".");
+        }
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            var activity = new LayerActivity(request, read);
+            var protections = Protections.all(read.view(), read.revision());
+            var freezes = Protections.freezes(read.view(), read.revision());
+            Stream<String> layers = application
+                    .map(name -> layersOf(name, request.caller(), read, activity))
+                    .orElseGet(() -> layersBelow("", read, activity));
+            JsonWriter json = new JsonWriter(4 << 10).object();
+            json.name("revision").number(read.revision()).name("items").array();
+            layers.filter(layer -> request.caller().may(toRead(layer)))
+                    .distinct()
+                    .sorted()
+                    .forEach(layer -> {
+                        json.object().name("application").text(LayerNames.applicationOf(layer));
+                        json.name("profile").text(LayerNames.profileOf(layer));
+                        json.name("empty").bool(isEmpty(read, layer));
+                        json.name("protected").bool(restricts(protections, layer));
+                        json.name("frozen").bool(restricts(freezes, layer));
+                        writeActivity(json, activity, layer);
+                        json.end();
+                    });
+            request.caller().markFiltered(json.endArray(), AccessKind.CONFIG);
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+
+    /** Returns the application's own layers and the shared ones. A profile with only shared values also gets an empty layer of its own. */
+    private static Stream<String> layersOf(String application, Caller caller, OpenRead read, LayerActivity activity) {
+        Stream<String> inherited = layersBelow(LayerNames.SHARED + "/", read, activity)
+                .filter(layer -> caller.may(toRead(layer)))
+                .flatMap(layer -> Stream.of(layer, LayerNames.prefix(application, LayerNames.profileOf(layer))));
+        return Stream.concat(layersBelow(application + "/", read, activity), inherited);
+    }
+
+    private static Stream<String> layersBelow(String prefix, OpenRead read, LayerActivity activity) {
+        return Stream.concat(
+                ConfigAppListResource.layers(read, range(prefix)).stream(),
+                activity.layers().filter(layer -> layer.startsWith(prefix)));
+    }
+
+    /** Whether one of the restrictions covers at least a part of the layer. */
+    private static boolean restricts(List<? extends Protections.Restriction> restrictions, String layer) {
+        return restrictions.stream()
+                .map(Protections.Restriction::scope)
+                .anyMatch(scope -> scope.isProfile()
+                        ? ProfilePaths.feeds(scope.name(), range(layer))
+                        : scope.enclosingRange().overlaps(range(layer)));
+    }
+
+    private static void writeActivity(JsonWriter json, LayerActivity activity, String layer) {
+        json.name("rollouts").array();
+        activity.rollouts(layer).forEach(rollout -> {
+            json.object().name("id").text(Long.toString(rollout.id()));
+            json.name("state").text(ConfigJson.state(rollout.state())).end();
+        });
+        ConfigJson.texts(
+                json.endArray(),
+                "reviews",
+                activity.reviews(layer).map(Object::toString).toList());
+    }
+
+    private Answer getValues(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = params(request, "profiles");
+        String application = ResourceNames.ofPath(ctx.pathParam("application"));
+        List<String> profiles = NameLists.profiles(
+                params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));
+        String ownLayer = LayerNames.prefix(application, profiles.getFirst());
+        request.caller().require(toRead(ownLayer));
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            List<Bytes> readable = new ArrayList<>();
+            List<String> hidden = new ArrayList<>();
+            for (String layer : LayerNames.prefixes(List.of(application), profiles)) {
+                if (request.caller().may(toRead(layer))) {
+                    readable.add(Bytes.utf8(layer));
+                } else if (!isEmpty(read, layer)) {
+                    hidden.add(layer);
+                }
+            }
+            MergeCache.Result merge = merges.merge(read, readable, request.heap()::require);
+            merge.needs().forEach(request.caller()::require); // lets the audit log name the layers
+            JsonWriter json = ConfigAppResource.beginExplanation(
+                    read.revision(), merge.layers().merged());
+            ConfigJson.texts(json, "hidden_layers", hidden);
+            new PipelineWrites(read).latest(range(ownLayer)).ifPresent(write -> {
+                json.name("pipeline").object().name("revision").number(write.revision());
+                json.name("at").text(Times.format(write.atMillis()));
+                json.name("author").text(write.author()).end();
+            });
+            return read.mark(Answer.json(200, json.end()));
+        } catch (UnrepresentableConfig unrepresentable) {
+            throw unrepresentable.isTooLarge()
+                    ? Problem.of(ProblemType.ANSWER_TOO_LARGE, unrepresentable.sentence())
+                    : Problem.parameter("profiles", unrepresentable.sentence());
+        }
+    }
+
+    private static Params params(ApiRequest request, String own) {
+        return request.params(
+                Stream.concat(Stream.of(own), ReadLevel.NEWEST.stream()).toList());
+    }
+
+    private static boolean isEmpty(OpenRead read, String layer) {
+        boolean[] isEmpty = {true};
+        read.scan(Keyspace.CONFIG, range(layer), false, (path, entry) -> isEmpty[0] = false);
+        return isEmpty[0];
+    }
+
+    private static Need toRead(String layer) {
+        return Need.of(Verb.READ, AccessKind.CONFIG, range(layer));
+    }
+
+    private static KeyRange range(String prefix) {
+        return KeyRange.prefix(Bytes.utf8(prefix));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.parley.http.api.overview;
+
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.RolloutAccess;
+import dev.parley.http.api.review.ReviewJson;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.view.Reviews;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The roll-outs and reviews that need attention, by layer. It holds only those that one caller may see. */
+final class LayerActivity {
+    /** Roughly what one roll-out or review takes for each of its layers, here and in the response. */
+    private static final int BYTES_PER_LAYER = 256;
+
+    private final ApiRequest request;
+    private final Map<String, List<Rollout>> rollouts = new HashMap<>();
+    private final Map<String, List<Long>> reviews = new HashMap<>();
+
+    LayerActivity(ApiRequest request, OpenRead read) {
+        this.request = request;
+        addRollouts(read);
+        addReviews(read);
+    }
+
+    /** Includes the layers that will exist only once a roll-out or review has created them. */
+    Stream<String> layers() {
+        return Stream.concat(rollouts.keySet().stream(), reviews.keySet().stream());
+    }
+
+    /** The unfinished roll-outs, and a stopped one until the layer gets another value or another roll-out. */
+    Stream<Rollout> rollouts(String layer) {
+        return rollouts.getOrDefault(layer, List.of()).stream();
+    }
+
+    /** The ids of the reviews that wait for an approval. */
+    Stream<Long> reviews(String layer) {
+        return reviews.getOrDefault(layer, List.of()).stream();
+    }
+
+    private void addRollouts(OpenRead read) {
+        Map<String, Long> newestStarts = new HashMap<>();
+        Rollouts.visit(read.view(), read.revision(), rollout -> {
+            if (RolloutAccess.mayRead(request.caller(), rollout)) {
+                for (String layer : layersOf(rollout.paths())) {
+                    long newestStart =
+                            newestStarts.merge(layer, rollout.begun().getFirst().revision(), Math::max);
+                    boolean isUnresolved = rollout.state() == Rollout.State.STOPPED
+                            && newestStart < rollout.revision()
+                            && !isWrittenAfter(read, layer, rollout.revision());
+                    if (rollout.isUnderWay() || isUnresolved) {
+                        add(rollouts, layer, rollout);
+                    }
+                }
+            }
+            return true;
+        });
+    }
+
+    private void addReviews(OpenRead read) {
+        Reviews.all(read.view(), read.revision()).stream()
+                .filter(review -> review.awaitsDecision(read.view()))
+                .map(review -> new ReviewCheck(read.view(), read.revision(), review))
+                .filter(check -> ReviewJson.isVisible(request.caller(), check)
+                        && check.outdated().isEmpty())
+                .forEach(check -> layersOf(check.paths())
+                        .forEach(layer -> add(reviews, layer, check.review().id())));
+    }
+
+    private <T> void add(Map<String, List<T>> byLayer, String layer, T item) {
+        request.heap().require(BYTES_PER_LAYER);
+        byLayer.computeIfAbsent(layer, absent -> new ArrayList<>()).add(item);
+    }
+
+    private static List<String> layersOf(List<Key> paths) {
+        return paths.stream()
+                .flatMap(path -> SealedText.layerOf(path.toString()).stream())
+                .distinct()
+                .filter(LayerNames::isLayer)
+                .toList();
+    }
+
+    private static boolean isWrittenAfter(OpenRead read, String layer, long revision) {
+        boolean[] isWritten = {false};
+        read.scan(Keyspace.CONFIG, KeyRange.prefix(Bytes.utf8(layer)), false, (path, entry) -> {
+            isWritten[0] = entry.modRevision() > revision;
+            return !isWritten[0];
+        });
+        return isWritten[0];
+    }
+}

@@ -1,0 +1,208 @@
+package dev.parley.http.api.review;
+
+import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ConfigResource;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.rollout.RolloutBody;
+import dev.parley.http.api.rollout.RolloutJson;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.Durations;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.UserName;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.ProtectedScope;
+import dev.parley.store.command.ProtectionCommand;
+import dev.parley.store.command.ProtectionPolicy;
+import dev.parley.store.data.Bounds;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Limits;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.ProfilePaths;
+import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.view.Protections;
+import dev.parley.store.view.Protections.Restriction;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** {@code /v1/config-protections} and {@code /v1/config-freezes}: restrictions on the changes of a profile or a prefix. */
+public final class ConfigProtectionResource implements Resource {
+    private static final RouteRights RIGHTS = RouteRights.of(
+            (request, none) -> List.of(new Need.Somewhere(RouteRights.adminVerb(request), AccessKind.CONFIG)));
+    private static final List<String> PARAMETERS = List.of("profiles", "prefix", "timeout");
+    private static final Duration FIRST_STAGE_MIN_DEFAULT = Duration.ofMinutes(1);
+    private static final int BODY_BYTES_MAX = 64 << 10;
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.replicated("/v1/config-protections", RIGHTS, AuditClass.CONTROL)
+                        .get(ctx -> list(ctx, Protections::all))
+                        .put(this::protect)
+                        .delete(ctx -> delete(ctx, ProtectionCommand.Unprotect::new)),
+                Route.replicated("/v1/config-freezes", RIGHTS, AuditClass.CONTROL)
+                        .get(ctx -> list(ctx, Protections::freezes))
+                        .put(this::freeze)
+                        .delete(ctx -> delete(ctx, ProtectionCommand.Unfreeze::new)));
+    }
+
+    private Answer protect(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(PARAMETERS);
+        ProtectedScope.Selection selection = selection(params);
+        Bytes content = request.body(BODY_BYTES_MAX);
+        ProtectionPolicy policy = JsonObject.read(request, content, ConfigProtectionResource::policy);
+        return submit(request, params, new ProtectionCommand.Protect(selection, policy), content);
+    }
+
+    private Answer freeze(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(List.of("profiles", "prefix", "comment", "timeout"));
+        return submit(
+                request,
+                params,
+                new ProtectionCommand.Freeze(selection(params), ConfigResource.comment(params)),
+                Bytes.EMPTY);
+    }
+
+    private static Answer delete(Context ctx, Function<ProtectedScope.Selection, Command> command) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(PARAMETERS);
+        return submit(request, params, command.apply(selection(params)), Bytes.EMPTY);
+    }
+
+    private static Answer submit(ApiRequest request, Params params, Command command, Bytes content) {
+        return WriteHeaders.of(request).write(request.replica(), command, request, content, params.timeout());
+    }
+
+    private static ProtectedScope.Selection selection(Params params) {
+        if (params.has("profiles") == params.has("prefix")) {
+            throw Problem.parameter("profiles", "Specify either profiles or prefix, but not both.");
+        }
+        return new ProtectedScope.Selection(
+                params.has("prefix")
+                        ? List.of(prefix(params.text("prefix").orElseThrow()))
+                        : profiles(params.text("profiles").orElseThrow()));
+    }
+
+    private static ProtectedScope prefix(String prefix) {
+        if (prefix.contains("*")) {
+            throw Problem.parameter(
+                    "prefix",
+                    "prefix is matched literally and must not contain *. To cover a profile of every"
+                            + " application, use profiles instead.");
+        }
+        if (prefix.indexOf('\0') >= 0 || Bytes.utf8(prefix).size() > ProtectedScope.NAME_BYTES_MAX) {
+            throw Problem.parameter(
+                    "prefix",
+                    "prefix must be at most " + ProtectedScope.NAME_BYTES_MAX
+                            + " bytes long, and must not contain a NUL character.");
+        }
+        return ProtectedScope.prefix(prefix);
+    }
+
+    private static List<ProtectedScope> profiles(String list) {
+        List<String> names = Stream.of(list.split(",", -1)).map(String::strip).toList();
+        if (names.size() > ProtectedScope.Selection.SIZE_MAX || !names.stream().allMatch(ProfilePaths::isProfile)) {
+            throw Problem.parameter(
+                    "profiles",
+                    "profiles must list at most " + ProtectedScope.Selection.SIZE_MAX + " names. Each name must be "
+                            + LayerNames.RULE + ".");
+        }
+        return names.stream().map(ProtectedScope::profile).toList();
+    }
+
+    private static ProtectionPolicy policy(JsonObject body) {
+        body.only(List.of("approvals", "approvers", "except", "staged", "min_duration", "stages"));
+        long approvals =
+                body.number("approvals", 0, Limits.APPROVALS_REQUIRED_MAX).orElse(1L);
+        List<String> roles = names(body, "approvers", Bounds::isName, LayerNames.RULE);
+        List<String> users = names(body, "except", UserName::isValid, UserName.RULE);
+        boolean staged = body.flag("staged");
+        if (approvals == 0 && !(staged && roles.isEmpty() && users.isEmpty())) {
+            throw Problem.field(
+                    "/approvals",
+                    "approvals can be 0 only if \"staged\" is true and neither \"approvers\" nor \"except\" is set.");
+        }
+        if (!staged && body.has("min_duration")) {
+            throw Problem.field("/min_duration", "min_duration can be set only if \"staged\" is true.");
+        }
+        Duration firstStageMin = body.duration("min_duration", Limits.STAGE_MIN, Limits.STAGE_MAX)
+                .orElse(staged ? FIRST_STAGE_MIN_DEFAULT : Duration.ZERO);
+        List<RolloutPlan.Stage> stages = RolloutBody.stages(body);
+        var policy = new ProtectionPolicy((int) approvals, roles, users, firstStageMin, stages);
+        if (!stages.isEmpty() && !(staged && policy.accepts(RolloutBody.planOf(stages)))) {
+            throw Problem.field(
+                    "/stages",
+                    "Default stages need \"staged\", and a first stage that reaches only some clients and lasts at least min_duration.");
+        }
+        return policy;
+    }
+
+    private static List<String> names(JsonObject body, String field, Predicate<String> isValid, String rule) {
+        List<String> names = body.texts(field, Limits.LABELS_MAX);
+        if (!names.stream().allMatch(isValid)) {
+            throw Problem.field(body.pointer(field), "Each name in " + field + " must be " + rule + ".");
+        }
+        return names.stream().distinct().toList();
+    }
+
+    private static Answer list(Context ctx, BiFunction<MapView, Long, List<? extends Restriction>> restrictions) {
+        ApiRequest request = ApiRequest.of(ctx);
+        try (OpenRead read = ReadLevel.of(request.params(ReadLevel.NEWEST)).open(request.replica())) {
+            JsonWriter json = new JsonWriter(512);
+            json.object().name("revision").number(read.revision()).name("items").array();
+            for (Restriction restriction : restrictions.apply(read.view(), read.revision())) {
+                KeyRange range = restriction.scope().enclosingRange();
+                // A restriction that spans all applications concerns every reader, and reveals no application's name.
+                if (range.start().size() == 0 || request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, range))) {
+                    write(json, restriction);
+                }
+            }
+            request.caller().markFiltered(json.endArray(), AccessKind.CONFIG);
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+
+    private static void write(JsonWriter json, Restriction restriction) {
+        json.object().name(restriction.scope().kind()).text(restriction.scope().name());
+        switch (restriction) {
+            case Protections.Freeze freeze -> json.name("comment").text(freeze.comment());
+            case Protections.Protection protection -> {
+                ProtectionPolicy policy = protection.policy();
+                json.name("approvals").number(policy.approvals());
+                ConfigJson.texts(json, "approvers", policy.approverRoles());
+                ConfigJson.texts(json, "except", policy.exemptUsers());
+                json.name("staged").bool(policy.requiresRollout());
+                if (policy.requiresRollout()) {
+                    json.name("min_duration").text(Durations.format(policy.firstStageMin()));
+                }
+                if (!policy.defaultStages().isEmpty()) {
+                    RolloutJson.stages(json, policy.defaultStages(), List.of());
+                }
+            }
+        }
+        json.name("author").text(restriction.author());
+        json.name("at").text(Times.format(restriction.atMillis())).end();
+    }
+}

@@ -1,0 +1,160 @@
+package dev.parley.http.api.review;
+
+import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.instance.TargetJson;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.rollout.RolloutJson;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Times;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.canary.TargetMarks;
+import dev.parley.store.canary.TargetRules;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Version;
+import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.Review;
+import dev.parley.store.view.Rollouts;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes a review as one caller may see it. */
+public final class ReviewJson {
+    static final List<String> STATES = List.of("open", "outdated", "submitted", "applied", "rejected");
+
+    private static final int PATHS_IN_LIST_MAX = 20;
+
+    private final Caller caller;
+    private final OpenRead read;
+    private final Review review;
+    private final ReviewCheck check;
+    private final Optional<Outcome.ReviewOutdated> outdated;
+
+    ReviewJson(Caller caller, OpenRead read, ReviewCheck check) {
+        this.caller = caller;
+        this.read = read;
+        this.review = check.review();
+        this.check = check;
+        this.outdated = review.awaitsDecision(read.view()) ? check.outdated() : Optional.empty();
+    }
+
+    /** Whether the caller may know of the review. Only readers of all its paths see the values. */
+    public static boolean isVisible(Caller caller, ReviewCheck check) {
+        return caller.user().equals(check.review().author())
+                || may(caller, Verb.READ, check)
+                || may(caller, Verb.WRITE, check);
+    }
+
+    private static boolean may(Caller caller, Verb verb, ReviewCheck check) {
+        return check.paths().stream().allMatch(path -> caller.may(Need.of(verb, AccessKind.CONFIG, path)));
+    }
+
+    String state() {
+        return switch (review.status()) {
+            case Review.Status.Applied applied -> "applied";
+            case Review.Status.Rejected rejected -> "rejected";
+            case Review.Status.Open open when review.isSubmitted(read.view()) -> "submitted";
+            case Review.Status.Open open -> outdated.isPresent() ? "outdated" : "open";
+        };
+    }
+
+    void writeSummary(JsonWriter json) {
+        writeFields(json.object(), PATHS_IN_LIST_MAX);
+        json.end();
+    }
+
+    JsonWriter details() {
+        JsonWriter json = new JsonWriter(1 << 10).object();
+        writeFields(json, check.paths().size());
+        if (may(caller, Verb.READ, check)) {
+            writeChanges(json);
+        }
+        Rollouts.census(read.view(), review.id())
+                .filter(census -> check.change().plan().isPresent())
+                .map(census -> new TargetRules(read.view(), read.revision(), check.paths(), census, List.of()))
+                .ifPresent(rules -> TargetJson.write(json, caller, rules, TargetMarks.NONE));
+        return json.end();
+    }
+
+    private void writeFields(JsonWriter json, int pathsMax) {
+        json.name("id").text(Long.toString(review.id())).name("state").text(state());
+        json.name("author").text(review.author()).name("at").text(Times.format(review.atMillis()));
+        json.name("comment").text(check.change().proposal().comment());
+        ConfigJson.texts(
+                json,
+                "paths",
+                check.paths().stream().limit(pathsMax).map(Key::toString).toList());
+        json.name("count").number(check.paths().size());
+        writeApprovals(json);
+        check.change().plan().ifPresent(plan -> {
+            RolloutJson.plan(json, plan, List.of());
+            plan.healthQuery().ifPresent(query -> json.name("healthy").text(query));
+        });
+        switch (review.status()) {
+            case Review.Status.Open open ->
+                outdated.map(why -> Outcomes.problem(why, read.revision(), Outcomes.Asked.NOTHING))
+                        .ifPresent(problem -> json.name("reason").text(problem.detail()));
+            case Review.Status.Applied(long revision) -> {
+                json.name("revision").number(revision);
+                check.change().plan().ifPresent(plan -> json.name("rollout").text(Long.toString(review.proposal())));
+            }
+            case Review.Status.Rejected(String user, String reason) -> {
+                textUnlessEmpty(json, "rejected_by", user);
+                textUnlessEmpty(json, "reason", reason);
+            }
+        }
+    }
+
+    private void writeApprovals(JsonWriter json) {
+        boolean awaitsDecision = review.awaitsDecision(read.view());
+        List<String> approvers = awaitsDecision ? check.approvers() : review.approvers();
+        int missing = awaitsDecision ? check.missingApprovals(approvers) : 0;
+        ConfigJson.texts(json, "approved_by", approvers);
+        json.name("approvals_missing").number(missing);
+        ConfigJson.texts(json, "approver_roles", awaitsDecision ? check.awaitedRoles() : List.of());
+        boolean wouldCount = missing == 0 || !approvers.contains(caller.user());
+        json.name("may_approve")
+                .bool(wouldCount && check.approvalRefusal(caller.user()).isEmpty());
+    }
+
+    private void writeChanges(JsonWriter json) {
+        var redactor = new HistoryRedactor(caller);
+        json.name("changes").array();
+        for (ConfigChange change : check.change().proposal().changes()) {
+            json.object().name("path").text(change.path().toString());
+            if (change.json().isEmpty()) {
+                json.name("delete").bool(true);
+            }
+            if (!review.isClosed()) {
+                change.json()
+                        .map(value -> redactor.redact(read.view(), change.path(), review.id(), value))
+                        .ifPresent(value -> json.name("value").json(value.unsafeArray()));
+                read.get(Keyspace.CONFIG, change.path()).ifPresent(current -> writeCurrent(json, current));
+            }
+            json.end();
+        }
+        json.endArray();
+    }
+
+    private static void writeCurrent(JsonWriter json, Version.Live current) {
+        if (json.size() < RolloutJson.PREVIOUS_BYTES_MAX) {
+            json.name("current").json(ConfigEntry.of(current).json().unsafeArray());
+        } else {
+            json.name("current_omitted").bool(true);
+        }
+    }
+
+    private static void textUnlessEmpty(JsonWriter json, String name, String text) {
+        if (!text.isEmpty()) {
+            json.name(name).text(text);
+        }
+    }
+}

@@ -1,0 +1,341 @@
+package dev.parley.http.api.rollout;
+
+import com.google.common.base.Splitter;
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.HealthQueries;
+import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.answer.ProtectionAnswers;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ConfigChanges;
+import dev.parley.http.api.config.ConfigChanges.Agreed;
+import dev.parley.http.api.config.ConfigResource;
+import dev.parley.http.api.config.EmergencyParameter;
+import dev.parley.http.api.config.ReleaseBody;
+import dev.parley.http.api.instance.TargetJson;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.RolloutAccess;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.api.secret.UnsealGuard;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.canary.TargetMarks;
+import dev.parley.store.canary.TargetRules;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.command.RolloutCommand.SteerRollout;
+import dev.parley.store.command.RolloutCommand.Wish;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Limits;
+import dev.parley.store.replica.Replica.Result;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.QueryResult;
+import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.Rollouts.Said;
+import io.javalin.http.Context;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** {@code /v1/config-rollouts}: changes of the configuration that reach the clients in stages. */
+public final class ConfigRolloutResource implements Resource {
+    private static final int CLIENTS_DEFAULT = 100;
+    private static final String UNTRIED = "untried";
+
+    private final ConfigChanges agreements;
+    private final HealthQueries healthQueries;
+
+    public ConfigRolloutResource(ConfigChanges agreements, HealthQueries healthQueries) {
+        this.agreements = agreements;
+        this.healthQueries = healthQueries;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:pause",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .post(ctx -> steer(ctx, Wish.PAUSE)),
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:continue",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .post(ctx -> steer(ctx, Wish.CONTINUE)),
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:finish",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .post(ctx -> steer(ctx, Wish.FINISH)),
+                Route.replicated(
+                                "/v1/config-rollouts/<id>:abort",
+                                RouteRights.some(AccessKind.CONFIG),
+                                AuditClass.CONTROL)
+                        .post(ctx -> steer(ctx, Wish.ABORT)),
+                Route.replicated("/v1/config-rollouts/<id>", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
+                        .get(this::get),
+                Route.conditional("/v1/config-rollouts", ConfigChanges.RIGHTS, AuditClass.CONTROL)
+                        .get(this::list)
+                        .post(this::begin));
+    }
+
+    // -- beginning ------------------------------------------------------------------------------------------------
+
+    private record Begin(ReleaseBody release, RolloutPlan plan, List<String> untried) {}
+
+    private Answer begin(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(List.of(
+                "quorum",
+                "timeout",
+                ConfigChanges.DRY_RUN,
+                ConfigChanges.EFFECT,
+                UnsealGuard.PARAMETER,
+                EmergencyParameter.NAME));
+        WriteHeaders companions = WriteHeaders.of(request);
+        Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
+        Begin begin = JsonObject.read(request, content, body -> {
+            body.only(List.of("changes", "stages", "stop_when", "healthy", "comment", "unchanged", UNTRIED));
+            ReleaseBody release = ReleaseBody.read(request, body);
+            RolloutPlan plan = RolloutBody.plan(
+                    body,
+                    () -> RolloutBody.defaultStages(request, params.timeout(), release.changes(), Optional.empty()));
+            return new Begin(release, plan, body.texts(UNTRIED, Limits.LABELS_MAX));
+        });
+        var change = begin.release().proposal(request, params, Optional.of(begin.plan()));
+        begin.plan()
+                .healthQuery()
+                .ifPresent(query -> requirePassing(healthQueries, request, companions, change, query));
+        if (ConfigChanges.isDryRun(params)) {
+            return agreements.dryRun(request, change, begin.untried());
+        }
+        Agreed agreed = agreements.agree(request, companions, content, change, begin.untried());
+        String id = ConfigJson.id(agreed.committed().proposal());
+        try (OpenRead read = newest(request, agreed.committed().revision(), params)) {
+            Answer answer = Answer.json(201, changed(request.caller(), read, id, params))
+                    .revision(read.revision())
+                    .header("Location", "/v1/config-rollouts/" + id);
+            return agreed.replayed() ? answer.header(Outcomes.REPLAY, "true") : answer;
+        }
+    }
+
+    /** A query reveals metrics, so it needs the permission to write even in a dry run. */
+    public static void requirePassing(
+            HealthQueries healthQueries,
+            ApiRequest request,
+            WriteHeaders headers,
+            ConfigProposer.Request change,
+            String query) {
+        change.changes()
+                .forEach(wanted -> request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, wanted.path())));
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
+            if (headers.isAnswered(request.caller(), read.view())) {
+                return; // a repeated request gets its first response, whatever the metrics say now
+            }
+        }
+        request.heap().require(HealthQueries.RESPONSE_BYTES_MAX);
+        QueryResult result = healthQueries.evaluate(query);
+        if (result.kind() != QueryResult.Kind.PASSING) {
+            // Without bool, a comparison that holds returns the metric itself, which is often 0 in a healthy service.
+            boolean mayLackBool = result.kind() == QueryResult.Kind.FAILING && !query.contains("bool");
+            throw Problem.of(
+                    ProblemType.HEALTH_QUERY_FAILED,
+                    "/healthy",
+                    "The node tested the health query, but " + result.detail()
+                            + (mayLackBool ? "; a comparison needs bool, as in errors < bool 0.01." : "."));
+        }
+    }
+
+    private static Answer marked(Answer answer, Result result) {
+        return Outcomes.isReplay(result) ? answer.header(Outcomes.REPLAY, "true") : answer;
+    }
+
+    private OpenRead newest(ApiRequest request, long revisionMin, Params params) {
+        return new ReadLevel(true, revisionMin, Optional.empty(), params.timeout()).open(request.replica());
+    }
+
+    // -- steering -------------------------------------------------------------------------------------------------
+
+    private Answer steer(Context ctx, Wish wish) {
+        ApiRequest request = ApiRequest.of(ctx);
+        String id = ctx.pathParam("id");
+        Params params = request.params(
+                switch (wish) {
+                    case CONTINUE -> List.of("comment", "timeout", EmergencyParameter.NAME, UNTRIED);
+                    case FINISH -> List.of("comment", "timeout", EmergencyParameter.NAME);
+                    case PAUSE, ABORT -> List.of("comment", "timeout");
+                });
+        RolloutCommand steer = params.has(UNTRIED)
+                ? new RolloutCommand.AcceptUntried(
+                        parseId(id), untried(request, id, params), ConfigResource.comment(params))
+                : new SteerRollout(parseId(id), wish, ConfigResource.comment(params));
+        WriteHeaders companions = WriteHeaders.of(request);
+        Result result = request.replica()
+                .submit(
+                        companions.submission(EmergencyParameter.apply(request, steer), request, Bytes.EMPTY),
+                        params.timeout());
+        if (result instanceof Result.Decided(Outcome.Denied denied, long at)) {
+            try (OpenRead read = newest(request, at, params)) {
+                find(
+                        request.caller(),
+                        read,
+                        id); // throws when the refusal would tell of paths that the caller may not read
+            }
+        }
+        try {
+            Outcomes.answer(result, Outcomes.Asked.of(steer));
+        } catch (Problem refusal) {
+            throw refusal.type() == ProblemType.NOT_AN_APPROVER ? ProtectionAnswers.ofUntried(refusal) : refusal;
+        }
+        long revision = result instanceof Result.Decided decided ? decided.revision() : 0;
+        try (OpenRead read = newest(request, revision, params)) {
+            Answer answer = Answer.json(200, changed(request.caller(), read, id, params));
+            return marked(answer.revision(read.revision()), result);
+        }
+    }
+
+    private static List<String> untried(ApiRequest request, String id, Params params) {
+        List<String> names = Splitter.on(' ')
+                .omitEmptyStrings()
+                .splitToList(params.text(UNTRIED).orElse(""));
+        if (names.isEmpty() || names.size() > Limits.LABELS_MAX) {
+            throw Problem.parameter(
+                    UNTRIED, "untried must list 1 to " + Limits.LABELS_MAX + " targets, separated by spaces.");
+        }
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), params.timeout()).open(request.replica())) {
+            Census census = Rollouts.census(
+                            read.view(), find(request.caller(), read, id).id())
+                    .orElseThrow(() ->
+                            Problem.parameter(UNTRIED, "The roll-out began before the upgrade, and has no targets."));
+            TargetJson.requireKnown(request.caller(), census, names, why -> Problem.parameter(UNTRIED, why));
+        }
+        return names;
+    }
+
+    // -- reading --------------------------------------------------------------------------------------------------
+
+    /** What the caller has begun or steered. Without the right to read the paths, it is told how far it is, and no values. */
+    private static JsonWriter changed(Caller caller, OpenRead read, String id, Params params) {
+        Rollout rollout = find(read, id, found -> true);
+        if (RolloutAccess.mayRead(caller, rollout)) {
+            return details(caller, read, rollout, params);
+        }
+        JsonWriter json = new JsonWriter(1 << 10).object();
+        // A repeated request can find the roll-out stopped, with a client's reason that quotes values.
+        RolloutJson.summary(
+                json, read.view(), rollout.state() == Rollout.State.STOPPED ? rollout.withoutReason() : rollout);
+        writeTargets(json, caller, read, rollout);
+        return json.end();
+    }
+
+    private static void writeTargets(JsonWriter json, Caller caller, OpenRead read, Rollout rollout) {
+        if (Rollouts.hasTargets(read.view(), rollout.id())) {
+            TargetJson.write(
+                    json,
+                    caller,
+                    TargetRules.of(read.view(), read.revision(), rollout),
+                    TargetMarks.of(read.view(), rollout.id()));
+        }
+    }
+
+    /** A refusal would tell of paths that the caller may not read. */
+    private static Rollout find(Caller caller, OpenRead read, String id) {
+        return find(read, id, rollout -> RolloutAccess.mayRead(caller, rollout));
+    }
+
+    private static Rollout find(OpenRead read, String id, Predicate<Rollout> isSeen) {
+        long number = parseId(id);
+        return Rollouts.find(read.view(), number)
+                .filter(isSeen)
+                .orElseThrow(() -> read.mark(
+                        Outcomes.problem(new Outcome.RolloutUnknown(number), read.revision(), Outcomes.Asked.NOTHING)));
+    }
+
+    private static long parseId(String id) {
+        return Numbers.parse(id)
+                .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_ROLLOUT, "The id of a roll-out must be a number."));
+    }
+
+    private Answer get(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        List<String> known = new ArrayList<>(ReadLevel.NEWEST);
+        known.addAll(List.of("status", "limit"));
+        Params params = request.params(known);
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            return read.mark(Answer.json(
+                    200, details(request.caller(), read, find(request.caller(), read, ctx.pathParam("id")), params)));
+        }
+    }
+
+    private static JsonWriter details(Caller caller, OpenRead read, Rollout rollout, Params params) {
+        long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) CLIENTS_DEFAULT);
+        Optional<Said> status = params.text("status").map(ConfigRolloutResource::said);
+        JsonWriter json = new JsonWriter(1 << 10);
+        json.object();
+        RolloutJson.summary(json, read.view(), rollout);
+        RolloutJson.changes(json, read.view(), new HistoryRedactor(caller), rollout);
+        writeTargets(json, caller, read, rollout);
+        json.name("reports").array();
+        long[] count = {0};
+        Rollouts.readers(read.view(), rollout.id(), reader -> {
+            if (status.isEmpty() || status.get() == reader.said()) {
+                json.object().name("client").text(reader.name());
+                json.name("status").text(RolloutJson.status(reader.said()));
+                if (!reader.reason().isEmpty()) {
+                    json.name("reason").text(reader.reason());
+                }
+                json.name("since").number(reader.since()).end();
+                count[0]++;
+            }
+            return count[0] < limit;
+        });
+        return json.endArray().end();
+    }
+
+    private static Said said(String status) {
+        for (Said said : Said.values()) {
+            if (RolloutJson.status(said).equals(status)) {
+                return said;
+            }
+        }
+        throw Problem.parameter("status", "status must be applied, rejected, silent, left or vanished.");
+    }
+
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
+        try (OpenRead read = level.open(request.replica())) {
+            JsonWriter json = new JsonWriter(1 << 10);
+            json.object().name("revision").number(read.revision()).name("items").array();
+            Rollouts.visit(read.view(), read.revision(), rollout -> {
+                if (RolloutAccess.mayRead(request.caller(), rollout)) {
+                    json.object();
+                    RolloutJson.summary(json, read.view(), rollout);
+                    json.end();
+                }
+                return true;
+            });
+            request.caller().markFiltered(json.endArray(), AccessKind.CONFIG);
+            return read.mark(Answer.json(200, json.end()));
+        }
+    }
+}

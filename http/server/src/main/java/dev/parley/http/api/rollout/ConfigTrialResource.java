@@ -1,0 +1,177 @@
+package dev.parley.http.api.rollout;
+
+import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.instance.ConfigAckResource;
+import dev.parley.http.api.instance.SessionRead;
+import dev.parley.http.api.poll.WatchedRange;
+import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.RolloutAccess;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.route.Resource;
+import dev.parley.http.api.route.Route;
+import dev.parley.http.api.route.RouteRights;
+import dev.parley.http.audit.AuditClass;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Params;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.RolloutCommand.ReportTrial;
+import dev.parley.store.command.Submission;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.rollout.ConfigClient;
+import dev.parley.store.rollout.TrialStatus;
+import dev.parley.store.view.ClusterClock;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.Rollouts.Said;
+import io.javalin.http.Context;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** {@code /v1/config-trials}: instances learn which of their values are being rolled out, and keep reporting how they do with them. */
+public final class ConfigTrialResource implements Resource {
+    private static final List<String> FIELDS = List.of("rollout", "client", "session", "status", "reason");
+    private static final List<String> GET_PARAMETERS = Stream.concat(
+                    Stream.of("path", "prefix", ConfigClients.PARAMETER), ReadLevel.PARAMETERS.stream())
+            .toList();
+
+    private record Report(long rollout, ConfigClient client, String session, TrialStatus status, String reason) {}
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.replicated(
+                        "/v1/config-trials",
+                        RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
+                        AuditClass.DATA)
+                .get(this::list)
+                .post(this::report));
+    }
+
+    private Answer list(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(GET_PARAMETERS);
+        KeyRange range = WatchedRange.ofConfig(params).range();
+        request.caller().require(Need.of(Verb.READ, AccessKind.CONFIG, range));
+        Optional<ConfigClient> client = ConfigClients.client(request, params);
+        try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
+            JsonWriter json = new JsonWriter(64).object().name("rollouts").array();
+            if (client.isPresent() && SessionRead.isSupported(read)) {
+                Rollouts.passages(read.view(), range, read.revision()).stream()
+                        .filter(passage -> passage.since(read.view(), client.get(), read.revision())
+                                .isPresent())
+                        .forEach(passage -> json.number(passage.rollout()));
+            }
+            return read.mark(Answer.json(200, json.endArray().end()));
+        }
+    }
+
+    private Answer report(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        Params params = request.params(List.of("timeout"));
+        Duration timeout = params.timeout();
+        Optional<ConfigClient> sender = ConfigClients.client(request, params);
+        Report report = JsonObject.read(request, request.body(JsonObject.BODY_BYTES_MAX), body -> parse(body, sender));
+        // The read is linearizable, or a node that is cut off would swallow the reports that the others wait for.
+        ReadLevel level = new ReadLevel(false, 0, Optional.empty(), timeout);
+        ReportTrial command;
+        try (OpenRead read = level.open(request.replica())) {
+            Rollout rollout = find(request.caller(), read, report.rollout());
+            command = command(read, rollout, report);
+            if (!Rollouts.isWorthRecording(read.view(), rollout, command)) {
+                return response(request.caller(), read, rollout, report);
+            }
+        }
+        Outcomes.answer(
+                request.replica().submit(Submission.of(command), timeout),
+                Outcomes.Asked.of(command)); // throws if it failed
+        try (OpenRead read = level.reopen(request.replica())) {
+            return response(request.caller(), read, find(request.caller(), read, report.rollout()), report);
+        }
+    }
+
+    private static Report parse(JsonObject body, Optional<ConfigClient> sender) {
+        body.only(FIELDS);
+        Optional<Long> rollout = body.isText("rollout")
+                ? Numbers.parse(body.requiredText("rollout"))
+                : body.number("rollout", 0, Numbers.MAX);
+        return new Report(
+                rollout.orElseThrow(() -> Problem.field("/rollout", "rollout must be the id of a roll-out.")),
+                body.text("client")
+                        .map(text -> ConfigClients.client(text, why -> Problem.field("/client", "client" + why)))
+                        .or(() -> sender)
+                        .orElseThrow(() -> body.missing("client")),
+                SessionRead.requireSession(
+                        body.requiredText("session"), why -> Problem.field("/session", "session" + why)),
+                status(body.requiredText("status")),
+                ConfigAckResource.reason(body));
+    }
+
+    private static TrialStatus status(String name) {
+        return switch (name) {
+            case "trying" -> TrialStatus.TRYING;
+            case "healthy" -> TrialStatus.HEALTHY;
+            case "rejected" -> TrialStatus.REJECTED;
+            case "left" -> TrialStatus.LEFT;
+            default -> throw Problem.field("/status", "status must be trying, healthy, rejected or left.");
+        };
+    }
+
+    /** A roll-out can span applications, so the permission for one of its paths is enough. A refusal would reveal the paths. */
+    private static Rollout find(Caller caller, OpenRead read, long id) {
+        return Rollouts.find(read.view(), id)
+                .filter(rollout -> rollout.paths().stream()
+                        .anyMatch(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path))))
+                .orElseThrow(() -> read.mark(
+                        Outcomes.problem(new Outcome.RolloutUnknown(id), read.revision(), Outcomes.Asked.NOTHING)));
+    }
+
+    private static ReportTrial command(OpenRead read, Rollout rollout, Report report) {
+        if (!SessionRead.isSupported(read)) {
+            throw read.mark(Problem.of(
+                    ProblemType.NOT_IN_TRIAL,
+                    "Instances cannot report on a roll-out until all nodes have been upgraded."));
+        }
+        String name = report.client().name();
+        long since = rollout.passage()
+                .since(read.view(), report.client(), read.revision())
+                .orElseThrow(() -> read.mark(Problem.of(
+                        ProblemType.NOT_IN_TRIAL,
+                        "No stage of the roll-out has reached the instance " + name
+                                + ". Send the same labels as when reading the configuration.")));
+        return new ReportTrial(
+                rollout.id(),
+                since,
+                name,
+                report.session(),
+                report.status(),
+                report.reason(),
+                ClusterClock.ageMillis(read.view()));
+    }
+
+    private static Answer response(Caller caller, OpenRead read, Rollout rollout, Report report) {
+        Optional<String> rejection = Rollouts.reader(
+                        read.view(), rollout.id(), report.client().name())
+                .filter(reader -> reader.said() == Said.REJECTED)
+                .map(reader -> RolloutAccess.visibleReason(caller, rollout, reader.reason()));
+        JsonWriter json = new JsonWriter(128).object();
+        json.name("state").text(ConfigJson.state(rollout.state()));
+        json.name("rejected").bool(rejection.isPresent());
+        json.name("reason").text(rejection.orElse(""));
+        json.name("interval_ms")
+                .number(Rollouts.timing(read.view(), rollout.id()).intervalMillis());
+        return Answer.json(200, json.end()).revision(read.revision());
+    }
+}

@@ -1,0 +1,53 @@
+package dev.parley.http.fleet;
+
+import dev.parley.store.config.Spellings;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Which of an application's values its program gets, as far as the instance has said.
+ *
+ * @param overrides the variables for which the program's own environment wins
+ * @param uses the dotted name below which the program reads; empty if it reads everything
+ */
+public record ProgramScope(List<String> overrides, String uses) {
+    public static final ProgramScope ALL = new ProgramScope(List.of(), "");
+
+    /** How much of a change a program gets. */
+    public enum Reach {
+        NONE,
+        /** The program can fail because of the change, but its health does not vouch for the overridden part. */
+        PARTIAL,
+        FULL
+    }
+
+    public ProgramScope {
+        overrides =
+                overrides.stream().map(Spellings::variable).distinct().sorted().toList();
+    }
+
+    /** In case of doubt a name counts as used, because a program that gets a value must be able to reject it. */
+    public Reach reach(Collection<String> changedNames) {
+        String used = ChangedValues.stem(uses);
+        List<String> variables = changedNames.stream()
+                .filter(name -> used.isEmpty()
+                        || ChangedValues.stem(name).startsWith(used)
+                        || used.startsWith(ChangedValues.stem(name)))
+                .map(Spellings::variable)
+                .toList();
+        if (overrides.containsAll(variables)) {
+            return Reach.NONE;
+        }
+        return variables.stream().anyMatch(this::isOverridden) ? Reach.PARTIAL : Reach.FULL;
+    }
+
+    /** A list is one changed name, but each of its elements is a variable. */
+    private boolean isOverridden(String variable) {
+        int index = variable.length() + 1;
+        return overrides.stream()
+                .anyMatch(override -> override.equals(variable)
+                        || (override.startsWith(variable + "_")
+                                && override.length() > index
+                                && Character.isDigit(override.charAt(index))));
+    }
+}

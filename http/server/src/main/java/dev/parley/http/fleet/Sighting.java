@@ -1,0 +1,79 @@
+package dev.parley.http.fleet;
+
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one node knows about an instance. Nodes exchange sightings as JSON, with durations instead of times, because their clocks may differ.
+ *
+ * @param profiles empty for a client that reads paths without layers
+ * @param absentMillis since its last request ended; 0 while a request is open
+ * @param details null if the node is of version 1.0
+ */
+public record Sighting(
+        String name,
+        List<String> labels,
+        List<String> profiles,
+        String node,
+        long absentMillis,
+        @Nullable Details details) {
+    /** Long enough for an instance to renew its poll, or to move to another node. */
+    public static final long GONE_AFTER_MILLIS = 10_000;
+
+    /** The application under which clients without layers are listed. */
+    public static final String NO_APPLICATION = "";
+
+    /** What the latest poll of an instance said, from the least to the most alarming. */
+    public enum Standing {
+        LEFT,
+        /** The instance does not report in its polls. */
+        UNREPORTED,
+        CURRENT,
+        BEHIND,
+        REJECTED
+    }
+
+    /**
+     * @param session whether the instance has promised to keep reporting
+     * @param path the path or prefix that a client without layers reads
+     */
+    public record Details(
+            boolean session, ProgramScope scope, String path, boolean prefix, Standing standing, String reason) {
+        public static final Details NONE = new Details(false, ProgramScope.ALL, "", false, Standing.UNREPORTED, "");
+
+        public Details with(Standing next, String why) {
+            return new Details(session, scope, path, prefix, next, why);
+        }
+
+        KeyRange range() {
+            Bytes text = Bytes.utf8(path);
+            return prefix || Key.ruleBrokenBy(text).isPresent()
+                    ? KeyRange.prefix(text)
+                    : KeyRange.single(new Key(text));
+        }
+    }
+
+    /** Identifies the instance within its application, and orders the list. */
+    public String key() {
+        return name + "," + String.join(",", profiles);
+    }
+
+    public Details known() {
+        return details == null ? Details.NONE : details;
+    }
+
+    public boolean hasGone() {
+        return absentMillis >= GONE_AFTER_MILLIS || known().standing() == Standing.LEFT;
+    }
+
+    /** Of two sightings of one instance, which may have moved or have several bindings, the one that describes it better. */
+    public static Sighting preferred(Sighting one, Sighting other) {
+        if (one.absentMillis() != other.absentMillis()) {
+            return one.absentMillis() < other.absentMillis() ? one : other;
+        }
+        return one.known().standing().compareTo(other.known().standing()) >= 0 ? one : other;
+    }
+}

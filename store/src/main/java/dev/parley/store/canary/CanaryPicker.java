@@ -1,0 +1,152 @@
+package dev.parley.store.canary;
+
+import dev.parley.store.data.MapView;
+import dev.parley.store.rollout.Audience;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.Pick;
+import dev.parley.store.view.Rollout;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Chooses instances from the census. A percentage is a lottery for each name, which often draws none of a few instances, or all of them, so
+ * the picker corrects it for each target. An instance serves one decision on one thread.
+ */
+public final class CanaryPicker {
+    private final MapView view;
+    private final Rollout rollout;
+    private final long revision;
+    private final SortedMap<String, Pick> changed = new TreeMap<>();
+
+    /** @param revision the one at which the picks will take effect */
+    public CanaryPicker(MapView view, Rollout rollout, long revision) {
+        this.view = view;
+        this.rollout = rollout;
+        this.revision = revision;
+    }
+
+    /** The new picks, by client name. */
+    public SortedMap<String, Pick> picks() {
+        return changed;
+    }
+
+    /** Corrects the stage that begins at the picker's revision. */
+    public CanaryPicker beginStage(Census census) {
+        if (isPartial()) {
+            census.groups().forEach(this::fill);
+            census.groups().forEach(this::leaveOneOut);
+        }
+        return this;
+    }
+
+    /**
+     * Gives the running stage a canary for each target that has arrived, or whose canary has left. A canary that has merely disappeared is not
+     * replaced, because a value that kills its canary would then kill one instance after the other.
+     */
+    public CanaryPicker refill(Census census) {
+        if (isPartial() && census.groups().stream().anyMatch(group -> missing(group) > 0)) {
+            var evidence = new StageEvidence(view, rollout, census, false);
+            census.groups().stream()
+                    .filter(group -> pool(group).stream()
+                            .map(Census.Candidate::client)
+                            .collect(Collectors.toSet())
+                            .containsAll(evidence.of(group.target()).holders()))
+                    .forEach(this::fill);
+        }
+        return this;
+    }
+
+    private int stage() {
+        return rollout.begun().size() - 1;
+    }
+
+    private boolean isPartial() {
+        return rollout.currentStage().audience().percent() < Audience.EVERYBODY;
+    }
+
+    /** The target's instances that have the labels of the stage, in the order of the lottery. */
+    private List<Census.Candidate> pool(Census.Group group) {
+        return inOrder(group.sample().stream().filter(candidate -> candidate.matches(stage())));
+    }
+
+    private List<Census.Candidate> inOrder(Stream<Census.Candidate> candidates) {
+        return candidates
+                .map(candidate -> Map.entry(Audience.placeOf(rollout.id(), candidate.client()), candidate))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private long missing(Census.Group group) {
+        List<Census.Candidate> pool = pool(group);
+        int wanted = Math.max(1, Math.min(rollout.currentStage().audience().instances(), pool.size() - 1));
+        return Math.min(wanted, pool.size())
+                - pool.stream().filter(this::hasValue).count();
+    }
+
+    private void fill(Census.Group group) {
+        long missing = Math.max(0, missing(group));
+        pool(group).stream()
+                .filter(candidate -> !hasValue(candidate))
+                .limit(missing)
+                .toList()
+                .forEach(this::pick);
+    }
+
+    private void leaveOneOut(Census.Group group) {
+        List<Census.Candidate> pool = pool(group);
+        if (pool.size() > 1 && pool.stream().allMatch(this::hasValue)) {
+            pool.reversed().stream()
+                    .filter(candidate -> !hasValue(candidate, stage()))
+                    .findFirst()
+                    .ifPresent(last -> changed.put(last.client(), pickOf(last).skipping(stage())));
+        }
+    }
+
+    /**
+     * Picks one of the target's instances that do not have the value yet.
+     *
+     * @return false if no such instance is eligible
+     */
+    boolean pickOne(Census.Group group, Predicate<Census.Candidate> isEligible) {
+        Optional<Census.Candidate> first = inOrder(group.sample().stream().filter(isEligible)).stream()
+                .filter(candidate -> changed.containsKey(candidate.client()) || !hasValue(candidate))
+                .findFirst();
+        first.ifPresent(this::pick);
+        return first.isPresent();
+    }
+
+    private void pick(Census.Candidate candidate) {
+        changed.put(candidate.client(), pickOf(candidate).asCanarySince(revision));
+    }
+
+    private Pick pickOf(Census.Candidate candidate) {
+        Pick fresh = changed.get(candidate.client());
+        return fresh != null ? fresh : Pick.of(view, rollout.id(), candidate.client());
+    }
+
+    boolean hasValue(Census.Candidate candidate) {
+        return hasValue(candidate, stage() + 1);
+    }
+
+    /** Whether the instance was picked, or is reached by one of the first so many stages. */
+    private boolean hasValue(Census.Candidate candidate, int stages) {
+        Pick pick = pickOf(candidate);
+        return pick.isCanary()
+                || IntStream.range(0, stages)
+                        .anyMatch(stage -> candidate.matches(stage)
+                                && !pick.skips(stage)
+                                && rollout.plan()
+                                        .stages()
+                                        .get(stage)
+                                        .audience()
+                                        .draws(rollout.id(), candidate.client()));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.parley.store.canary;
+
+import dev.parley.store.data.MapView;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.rollout.Target;
+import dev.parley.store.rollout.TrialSession;
+import dev.parley.store.rollout.TrialTiming;
+import dev.parley.store.view.ClusterClock;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.Rollouts.Reader;
+import dev.parley.store.view.Rollouts.Said;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What the clients of a roll-out have reported, by target and for the current stage. A stage passes on evidence from after its time is
+ * over: every session must confirm once more that it is healthy. A client without a session reports only once, and that report stands.
+ */
+final class StageEvidence {
+    private final Rollout rollout;
+    private final TrialTiming timing;
+    private final long age;
+    private final List<PathTrail.Step> steps;
+
+    /** The live instances that have the labels of the current stage, as far as the census names them. */
+    private final Set<String> labelled = new HashSet<>();
+
+    private final Map<String, GroupEvidence> byTarget = new HashMap<>();
+    private final GroupEvidence stage = new GroupEvidence();
+    private final List<Reader> vanished = new ArrayList<>();
+    private int readers;
+    private int silent;
+    private boolean awaitsReport;
+
+    /** @param stopsEarly whether to stop reading at the first report that is still expected, which leaves the other figures incomplete */
+    StageEvidence(MapView view, Rollout rollout, Census census, boolean stopsEarly) {
+        this.rollout = rollout;
+        this.timing = Rollouts.timing(view, rollout.id());
+        this.age = ClusterClock.ageMillis(view);
+        this.steps = rollout.passage().steps();
+        census.groups().stream()
+                .flatMap(group -> group.sample().stream())
+                .filter(candidate -> candidate.matches(steps.size() - 1))
+                .forEach(candidate -> labelled.add(candidate.client()));
+        Rollouts.readers(view, rollout.id(), reader -> {
+            add(reader);
+            return !(stopsEarly && awaitsReport);
+        });
+    }
+
+    private void add(Reader reader) {
+        readers++;
+        silent += reader.sessions().isEmpty() && reader.said() == Said.NOTHING ? 1 : 0;
+        if (reader.said() != Said.REJECTED) {
+            awaitsReport |= reader.sessions().stream().anyMatch(this::isAwaited);
+            if (reader.sessions().stream().anyMatch(this::isOverdue)) {
+                vanished.add(reader.mapSessions(session -> isOverdue(session) ? session.asVanished() : session));
+            }
+        }
+        sessionsByTarget(reader)
+                .forEach((target, sessions) -> byTarget.computeIfAbsent(target, absent -> new GroupEvidence())
+                        .add(reader, sessions, rollout.due(), this::isOverdue));
+        if (isInStage(reader)) {
+            stage.add(reader, reader.sessions(), rollout.due(), this::isOverdue);
+        }
+    }
+
+    /** Several services on one machine often share its name. */
+    private static Map<String, List<TrialSession>> sessionsByTarget(Reader reader) {
+        String paths = Target.PATHS.name();
+        if (reader.sessions().isEmpty()) {
+            List<String> targets = reader.targets().isEmpty() ? List.of(paths) : reader.targets();
+            return targets.stream().collect(Collectors.toMap(target -> target, target -> List.of()));
+        }
+        return reader.sessions().stream()
+                .collect(Collectors.groupingBy(session -> session.target().isEmpty() ? paths : session.target()));
+    }
+
+    /** A stage that waited for every newcomer would never end in a fleet that keeps starting instances. */
+    private boolean isAwaited(TrialSession session) {
+        return session.replacedAge().isPresent()
+                || (isUnconfirmed(session) && !isOverdue(session) && session.begunAge() < rollout.due());
+    }
+
+    private boolean isUnconfirmed(TrialSession session) {
+        return session.isOpen() && !session.confirms(rollout.due());
+    }
+
+    private boolean isOverdue(TrialSession session) {
+        long expectedSince =
+                Math.clamp(session.heardAge(), rollout.due(), rollout.due() + TrialTiming.UNDECIDED_MILLIS_MAX);
+        return isUnconfirmed(session) && age >= timing.reportDeadline(expectedSince);
+    }
+
+    /** Labels are not stored, so they are inferred from the census and from the stage that reached the client. */
+    private boolean isInStage(Reader reader) {
+        List<String> labels = steps.getLast().audience().labels();
+        return labels.isEmpty()
+                || labelled.contains(reader.name())
+                || steps.stream()
+                        .anyMatch(step -> step.revision() == reader.since()
+                                && step.audience().labels().containsAll(labels));
+    }
+
+    boolean awaitsReport() {
+        return awaitsReport;
+    }
+
+    GroupEvidence ofStage() {
+        return stage;
+    }
+
+    GroupEvidence of(Target target) {
+        return byTarget.getOrDefault(target.name(), new GroupEvidence());
+    }
+
+    boolean hasLostTooMany() {
+        return stage.hasLostTooMany() || byTarget.values().stream().anyMatch(GroupEvidence::hasLostTooMany);
+    }
+
+    /** The clients that the cluster gives up on, with their overdue sessions marked. */
+    List<Reader> vanished() {
+        return vanished;
+    }
+
+    int readers() {
+        return readers;
+    }
+
+    int silent() {
+        return silent;
+    }
+}

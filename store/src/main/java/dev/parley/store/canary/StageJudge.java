@@ -1,0 +1,321 @@
+package dev.parley.store.canary;
+
+import dev.parley.store.canary.StageDecision.Extend;
+import dev.parley.store.canary.StageDecision.Pause;
+import dev.parley.store.canary.StageDecision.Stop;
+import dev.parley.store.data.MapView;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.QueryVerdict;
+import dev.parley.store.rollout.Target;
+import dev.parley.store.rollout.TrialTiming;
+import dev.parley.store.view.ClusterClock;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.Rollouts.Reader;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides what becomes of a stage whose time is over. An instance only reads the state, and serves one decision.
+ *
+ * <p>The promise is that no value becomes stable for a target before one of its instances has run it. The judge keeps that promise in three
+ * steps. First, the stage itself needs good evidence from after its time was over: from its instances, from its health query, and a census.
+ * Second, every target that the next step would reach must have run the value for the duration of the first stage; if the stages have missed
+ * a target, the judge picks a canary and extends the stage. Third, a target that nobody can try needs a {@linkplain TargetRules.Cover cover}
+ * if a protection insists on roll-outs.
+ *
+ * <p>Reasons count targets but never name them, because events show reasons to users who may not read every service.
+ */
+public final class StageJudge {
+    private static final int NAMES_SHOWN_MAX = 5;
+
+    /** Several times as long as the leader waits for a node that does not respond. */
+    private static final long CENSUS_TIMEOUT_MILLIS = 120_000;
+
+    private final MapView view;
+    private final long revision;
+    private final Rollout rollout;
+    private final Census census;
+    private final TrialTiming timing;
+    private final long age;
+    private final int stage;
+    private final long canaryMillis;
+    private final StageEvidence evidence;
+    private TargetMarks marks;
+
+    /** @param revision the newest one */
+    public StageJudge(MapView view, long revision, Rollout rollout) {
+        this.view = view;
+        this.revision = revision;
+        this.rollout = rollout;
+        this.census = Rollouts.census(view, rollout.id()).orElseThrow();
+        this.timing = Rollouts.timing(view, rollout.id());
+        this.age = ClusterClock.ageMillis(view);
+        this.stage = rollout.begun().size();
+        this.canaryMillis = rollout.plan().stages().getFirst().length().toMillis();
+        this.evidence = new StageEvidence(view, rollout, census, true);
+        this.marks = TargetMarks.of(view, rollout.id());
+    }
+
+    public StageDecision decide() {
+        if (evidence.awaitsReport()) {
+            return StageDecision.WAIT;
+        }
+        var rules = new TargetRules(view, revision, rollout.paths(), census, Rollouts.waivers(view, rollout.id()));
+        markTargets(rules);
+        StageDecision decision = missingCensus()
+                .or(this::failedClients)
+                .or(() -> hasLabels() ? emptyStage(rules) : Optional.empty())
+                .or(this::failedQuery)
+                .or(this::missingTime)
+                .or(() -> missingCanaries(rules))
+                .or(() -> uncoveredTargets(rules))
+                .or(() -> emptyStage(rules))
+                .orElse(StageDecision.PASS);
+        boolean isObjection = decision instanceof Pause || decision instanceof Stop;
+        return isObjection && timing.isRecovering(age) ? StageDecision.WAIT : decision;
+    }
+
+    /** The marks to store after a decision other than waiting. */
+    public TargetMarks marks() {
+        return marks;
+    }
+
+    /** The clients that the decision gives up on, with their overdue sessions marked. */
+    public List<Reader> vanished() {
+        return evidence.vanished();
+    }
+
+    private void markTargets(TargetRules rules) {
+        Set<String> tried = new HashSet<>(marks.tried());
+        Set<String> failed = new HashSet<>(marks.failed());
+        Stream.concat(census.groups().stream().map(Census.Group::target), Stream.of(Target.PATHS))
+                .forEach(target -> {
+                    GroupEvidence own = evidence.of(target);
+                    if (own.hasTried(
+                            canaryMillis, target.hasLayers() ? rules.isStaged(target) : rules.hasStagedTarget())) {
+                        tried.add(target.name());
+                    }
+                    if (own.hasFailures()) {
+                        failed.add(target.name());
+                    }
+                });
+        marks = new TargetMarks(tried, failed, marks.accepted());
+    }
+
+    private Optional<StageDecision> missingCensus() {
+        boolean isFresh = census.isComplete() && Rollouts.censusAge(view, rollout.id()) >= rollout.due();
+        if (isFresh || PauseCause.CENSUS.isExcused(view, rollout)) {
+            return Optional.empty();
+        }
+        return age < Math.max(rollout.due(), timing.outageAge()) + CENSUS_TIMEOUT_MILLIS
+                ? Optional.of(StageDecision.WAIT)
+                : pauseOnce(
+                        PauseCause.CENSUS,
+                        "the leader could not list all instances at the end of stage " + stage
+                                + "; continue with those that it knows, or abort");
+    }
+
+    private Optional<StageDecision> failedClients() {
+        if (rollout.plan().silent().isReachedBy(evidence.silent(), evidence.readers())) {
+            return Optional.of(
+                    new Stop(evidence.silent() + " of " + evidence.readers() + " clients that read it did not report"));
+        }
+        if (!evidence.hasLostTooMany()) {
+            return Optional.empty();
+        }
+        String names = abbreviate(evidence.vanished().stream().map(Reader::name).toList());
+        return Optional.of(new Pause(
+                PauseCause.VANISHED,
+                names + " stopped reporting in stage " + stage + "; find out why, then continue or abort",
+                evidence.ofStage().isEmpty() ? List.of(PauseCause.NO_READERS) : List.of()));
+    }
+
+    private boolean hasLabels() {
+        return !rollout.currentStage().audience().labels().isEmpty();
+    }
+
+    /** A first stage for everybody is a person's decision against canaries. */
+    private boolean skipsCanaries() {
+        return census.onlyReseals()
+                || rollout.plan().stages().getFirst().audience().isEverybody();
+    }
+
+    private Optional<StageDecision> emptyStage(TargetRules rules) {
+        GroupEvidence clients = evidence.ofStage();
+        if (!clients.isEmpty() || census.onlyReseals() || isAcceptedWithoutInstances(rules)) {
+            return Optional.empty();
+        }
+        if (clients.hasStartingClient()) {
+            return Optional.of(StageDecision.WAIT);
+        }
+        if (PauseCause.NO_READERS.isExcused(view, rollout)) {
+            return Optional.empty();
+        }
+        if (clients.wasRead()) {
+            return pauseOnce(
+                    PauseCause.NO_READERS,
+                    "no instance is left in stage " + stage + "; start one, then continue or abort");
+        }
+        boolean needsReaders = !skipsCanaries()
+                || hasLabels()
+                || rollout.plan().silent().amount() > 0
+                || rollout.plan().healthQuery().isPresent();
+        String labels = hasLabels()
+                ? "its labels (" + abbreviate(rollout.currentStage().audience().labels()) + ") and "
+                : "";
+        return needsReaders && !Rollouts.tally(view, rollout.id()).isFull()
+                ? pauseOnce(
+                        PauseCause.NO_READERS,
+                        "no client read stage " + stage + "; check " + labels
+                                + "that clients send their names and get the changed values, then continue or abort")
+                : Optional.empty();
+    }
+
+    /** Whether people have already accepted that nobody will run the value. */
+    private boolean isAcceptedWithoutInstances(TargetRules rules) {
+        List<Census.Group> needed = census.groups().stream()
+                .filter(group -> rules.needsCanary(group.target()))
+                .toList();
+        return !needed.isEmpty()
+                && needed.stream()
+                        .allMatch(group -> group.instances() == 0
+                                && rules.acceptance(group.target(), marks).isPresent());
+    }
+
+    private Optional<StageDecision> failedQuery() {
+        if (rollout.plan().healthQuery().isEmpty()) {
+            return Optional.empty();
+        }
+        QueryVerdict verdict = Rollouts.verdict(view, rollout.id());
+        boolean isFresh = verdict.age() >= rollout.due();
+        if (!isFresh && age < timing.reportDeadline(rollout.due())) {
+            return Optional.of(StageDecision.WAIT);
+        }
+        Optional<String> objection = isFresh
+                ? verdict.objection(age)
+                : Optional.of("the leader did not evaluate it, and may lack the setting prometheus.url");
+        return objection.map(why -> new Pause(
+                PauseCause.HEALTH_QUERY,
+                "the health query did not pass at the end of stage " + stage + ": " + why
+                        + "; continue to evaluate it again, or abort",
+                List.of()));
+    }
+
+    /** Makes up for the time in which no instance ran the value, or the health query did not pass. */
+    private Optional<StageDecision> missingTime() {
+        GroupEvidence clients = evidence.ofStage();
+        long missing = Math.max(
+                clients.hasHealthyClient()
+                        ? clients.missingMillis(rollout.currentStage().length().toMillis())
+                        : 0,
+                QueryCoverage.of(view, rollout.id())
+                        .map(QueryCoverage::missingMillis)
+                        .orElse(0L));
+        return missing > 0 ? Optional.of(new Extend(missing, Collections.emptySortedMap())) : Optional.empty();
+    }
+
+    private Optional<StageDecision> missingCanaries(TargetRules rules) {
+        if (skipsCanaries()) {
+            return Optional.empty();
+        }
+        var picker = new CanaryPicker(view, rollout, revision + 1);
+        List<Census.Group> untested = census.groups().stream()
+                .filter(group -> rules.needsCanary(group.target()) && !isTried(group) && isReachedNext(group, picker))
+                .toList();
+        List<Census.Group> withoutCanary = new ArrayList<>();
+        long missing = 0;
+        for (Census.Group group : untested) {
+            GroupEvidence own = evidence.of(group.target());
+            long remaining = own.missingMillis(canaryMillis);
+            if (remaining > 0 && (own.hasHealthyClient() || own.hasStartingClient())) {
+                missing = Math.max(missing, remaining);
+            } else if (own.hasStartingClient() || awaitsCanary(group, own, picker)) {
+                return Optional.of(StageDecision.WAIT);
+            } else if (group.instances() > 0 && !own.hasSilentClient()) {
+                withoutCanary.add(group);
+            }
+        }
+        List<Census.Group> stuck = new ArrayList<>();
+        for (Census.Group group : withoutCanary) {
+            if (picker.pickOne(group, this::isInNextStep)) {
+                missing = canaryMillis;
+            } else if (rules.acceptance(group.target(), marks).isEmpty()) {
+                stuck.add(group);
+            }
+        }
+        if (missing > 0) {
+            return Optional.of(new Extend(missing, picker.picks()));
+        }
+        boolean isStaged = stuck.stream().anyMatch(group -> rules.isStaged(group.target()));
+        return stuck.isEmpty() || (!isStaged && PauseCause.UNTRIED.isExcused(view, rollout))
+                ? Optional.empty()
+                : pauseOnce(
+                        PauseCause.UNTRIED,
+                        "no instance of " + targets(stuck.size()) + " has confirmed the value; start one"
+                                + (isStaged ? " or accept the risk with --untried" : "") + ", then continue, or abort");
+    }
+
+    private boolean isTried(Census.Group group) {
+        return marks.tried().contains(group.target().name());
+    }
+
+    /** Labels are obeyed: a target waits for its canary until a stage would reach one of its instances anyway. */
+    private boolean isReachedNext(Census.Group group, CanaryPicker picker) {
+        return rollout.isLastStage()
+                || group.sample().stream()
+                        .anyMatch(candidate -> isInNextStep(candidate) && !picker.hasValue(candidate));
+    }
+
+    private boolean isInNextStep(Census.Candidate candidate) {
+        return rollout.isLastStage() || candidate.matches(stage);
+    }
+
+    /** Whether a live instance has been given the value so recently that its first report may still arrive. */
+    private boolean awaitsCanary(Census.Group group, GroupEvidence own, CanaryPicker picker) {
+        return age < timing.reportDeadline(rollout.due())
+                && group.sample().stream()
+                        .anyMatch(candidate ->
+                                picker.hasValue(candidate) && !own.holders().contains(candidate.client()));
+    }
+
+    /** Any writer can continue a roll-out, so continuing must not waive the canary that a protection requires. */
+    private Optional<StageDecision> uncoveredTargets(TargetRules rules) {
+        Predicate<Census.Group> getsCanaryLater = group -> !rollout.isLastStage()
+                && group.instances() > 0
+                && !evidence.of(group.target()).hasSilentClient();
+        long uncovered = census.groups().stream()
+                .filter(group -> rules.isStaged(group.target()) && !isTried(group) && !getsCanaryLater.test(group))
+                .filter(group ->
+                        rules.cover(group, marks).isEmpty() && !rules.hasStandIn(group, marks, getsCanaryLater))
+                .count();
+        return uncovered == 0 || census.onlyReseals()
+                ? Optional.empty()
+                : Optional.of(new Pause(
+                        PauseCause.UNTRIED,
+                        "no instance can try the value for " + targets(uncovered)
+                                + " under protection; start one or accept the risk with --untried, then continue, or abort",
+                        List.of()));
+    }
+
+    private static Optional<StageDecision> pauseOnce(PauseCause cause, String reason) {
+        return Optional.of(new Pause(cause, reason, List.of(cause)));
+    }
+
+    private static String targets(long count) {
+        return count + (count == 1 ? " target" : " targets");
+    }
+
+    private static String abbreviate(List<String> names) {
+        return names.size() <= NAMES_SHOWN_MAX
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, NAMES_SHOWN_MAX)) + " and " + (names.size() - NAMES_SHOWN_MAX)
+                        + " more";
+    }
+}

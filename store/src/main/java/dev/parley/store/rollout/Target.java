@@ -1,0 +1,76 @@
+package dev.parley.store.rollout;
+
+import dev.parley.store.data.BinaryReader;
+import dev.parley.store.data.BinaryWriter;
+import dev.parley.store.data.Bounds;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.ProfilePaths;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A group of instances that get the same merged values, and therefore need a canary of their own: an application with a list of profiles,
+ * or all clients that read paths without layers.
+ */
+public record Target(String application, List<String> profiles) {
+    /** The clients that read paths or prefixes directly. */
+    public static final Target PATHS = new Target("", List.of());
+
+    /** The application whose layers every application inherits. */
+    public static final String SHARED = "application";
+
+    private static final int PROFILES_MAX = 32;
+    private static final String PATHS_NAME = "paths";
+
+    public Target {
+        profiles = Bounds.list("profiles", profiles, PROFILES_MAX);
+    }
+
+    /** Spring's clients may name more profiles than are worth telling apart. */
+    public static Target of(String application, List<String> profiles) {
+        return new Target(application, profiles.subList(0, Math.min(profiles.size(), PROFILES_MAX)));
+    }
+
+    public boolean hasLayers() {
+        return !application.isEmpty();
+    }
+
+    /** Identifies the target, as in {@code orders/prod,eu}. */
+    public String name() {
+        return hasLayers() ? application + "/" + String.join(",", profiles) : PATHS_NAME;
+    }
+
+    /** The name of an application alone stands for all of its targets. */
+    public boolean isNamedBy(String name) {
+        return name.equals(name()) || (hasLayers() && name.equals(application));
+    }
+
+    public boolean hasProfile(String profile) {
+        return profile.equals(ProfilePaths.BASE) || profiles.contains(profile);
+    }
+
+    /** Whether the target's values are merged from the layer with this prefix. */
+    public boolean readsLayer(String prefix) {
+        int slash = prefix.indexOf('/');
+        String owner = prefix.substring(0, slash);
+        return hasLayers()
+                && (owner.equals(application) || owner.equals(SHARED))
+                && hasProfile(prefix.substring(slash + 1, prefix.length() - 1));
+    }
+
+    /** The prefix of the layer that contains the path; empty if the path is in no layer. */
+    public static Optional<String> layerOf(Key path) {
+        String[] segments = path.toString().split("/", 3);
+        return segments.length == 3 && Bounds.isName(segments[0]) && ProfilePaths.isProfile(segments[1])
+                ? Optional.of(segments[0] + "/" + segments[1] + "/")
+                : Optional.empty();
+    }
+
+    void writeTo(BinaryWriter out) {
+        out.text(application).texts(profiles);
+    }
+
+    static Target read(BinaryReader in) {
+        return new Target(in.text(), in.list(PROFILES_MAX, in::text));
+    }
+}
