@@ -42,7 +42,8 @@ final class CommandTreeTest {
         kv                           | missing subcommand; expected get, put, del, ls, watch, history, txn, export, load, restore or compact
         config                       | missing subcommand; expected plan, apply, export, get, list, explain, diff, watch, set, delete, promote, history, undo, rollback, seal, secrets, instances, acks, ack, rollout, schema, review, protect, unprotect, protections, freeze, unfreeze or freezes
         config rollout               | missing subcommand; expected start, list, show, watch, pause, continue, finish or abort
-        config rollout start a 1 --stage 5% | --stage must have the form instances:duration, such as 5%:10m or zone=a:30m, but was 5%
+        config rollout start a 1 --stage 5% | --stage must have the form instances:duration, such as 1:10m, 5%:10m or zone=a:30m, but was 5%
+        config set a 1 --untried a   | --rejected, --silent, --healthy and --untried require --stage
         config get                   | give the path of an entry, or use --as or --app to print several entries
         bench --clinets 3            | unknown flag --clinets; did you mean --clients?
         bench --clinets=3            | unknown flag --clinets; did you mean --clients?
@@ -163,7 +164,7 @@ final class CommandTreeTest {
     void optionHelpIsNotWrappedInsideAnAddressOrAFileName() {
         run("config", "rollout", "start", "--help");
         run("cluster", "--help");
-        for (String word : List.of("http://127.0.0.1:7070", "50%,zone=b:1h", "./data/cluster", "cluster.voters")) {
+        for (String word : List.of("http://127.0.0.1:7070", "1,zone=b:1h", "./data/cluster", "cluster.voters")) {
             assertTrue(out.toString().contains(word), out.toString());
         }
     }

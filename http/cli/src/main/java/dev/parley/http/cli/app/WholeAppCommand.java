@@ -38,12 +38,6 @@ abstract class WholeAppCommand extends PlannedCommand {
         }
     }
 
-    @Override
-    protected final Optional<String> requiredRolloutWarning() {
-        return Optional.of(
-                "a protection requires a roll-out, which cannot finish without a running instance; if there is none, a user with the \"manage config\" permission must run this command with --emergency <reason>");
-    }
-
     final NodeAnswer readEntries(String name) {
         NodeAnswer entries = get("/v1/config?prefix=" + name + "/");
         // A roll-out that only adds entries would not conflict with the release, and would bring the application back.

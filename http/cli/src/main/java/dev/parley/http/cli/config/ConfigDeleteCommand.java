@@ -58,7 +58,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
 
     private long deleteEntry() {
         String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
-        long deleted = Long.parseLong(change.send("/v1/config/" + Endpoint.encode(path) + query, this::delete)
+        long deleted = Long.parseLong(change.send(this, "/v1/config/" + Endpoint.encode(path) + query, this::delete)
                 .header("Parley-Deleted")
                 .orElse("0"));
         if (deleted == 0) {
@@ -106,7 +106,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
             confirmation.require(
                     terminal, () -> question(release.path("changes").findValuesAsText("path")));
         }
-        return change.send(change.url(), url -> post(url, change.body(release, comment)));
+        return change.send(this, change.url(), url -> post(url, change.body(release, comment)));
     }
 
     /** Counts the entries up to the next slash, which shows that the prefix {@code order} also matches {@code orders/}. */

@@ -149,7 +149,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
         }
         layers.forEach(unchanged::add);
         change.printResult(
-                this, change.send(change.url() + UNANIMOUS, url -> post(url, change.body(release, comment))));
+                this, change.send(this, change.url() + UNANIMOUS, url -> post(url, change.body(release, comment))));
     }
 
     private List<JsonNode> outdated() {
@@ -187,6 +187,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
         Map<String, String> headers = new HashMap<>(JSON);
         headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
         change.send(
+                this,
                 "/v1/config/" + Endpoint.encode(secret.path("path").asText()) + UNANIMOUS + "&comment="
                         + Endpoint.encode(comment),
                 url -> ask("PUT", url, value.unsafeArray(), headers));

@@ -130,7 +130,7 @@ public final class ConfigSetCommand extends AskingCommand {
     }
 
     private NodeAnswer send(String method, String target, byte[] body, Map<String, String> headers) {
-        return unseal.send(target, attempt -> change.send(attempt, url -> ask(method, url, body, headers)));
+        return unseal.send(target, attempt -> change.send(this, attempt, url -> ask(method, url, body, headers)));
     }
 
     private byte[] value() {

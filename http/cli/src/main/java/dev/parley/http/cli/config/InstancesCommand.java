@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "instances",
         description = "Lists an application's instances and their states. An instance is current, behind (it runs an"
-                + " old configuration), canary, rejected or gone.")
+                + " old configuration), canary, rejected, gone or unknown.")
 public final class InstancesCommand extends AskingCommand {
     @Option(
             names = {"--profile", "--profiles"},
@@ -61,16 +61,24 @@ public final class InstancesCommand extends AskingCommand {
         print(
                 instances.values(),
                 Listing.table(InstancesCommand::line, "client", "labels", "profiles", "last_seen", "state", "reason"));
-        if (instances.values().stream()
-                .anyMatch(instance -> instance.path("state").asText().equals("gone"))) {
+        if (hasState("gone")) {
             note(
                     "an instance that is gone has either stopped or reads only at startup, so it may still run an old configuration");
+        }
+        if (hasState("unknown")) {
+            note(
+                    "the cluster no longer has the report of an unknown instance, so it may still run an old configuration");
         }
         if (!unreachable.isEmpty()) {
             terminal.err()
                     .println("the list may be incomplete, because these nodes did not respond: "
                             + String.join(", ", unreachable));
         }
+    }
+
+    private boolean hasState(String state) {
+        return instances.values().stream()
+                .anyMatch(instance -> instance.path("state").asText().equals(state));
     }
 
     private List<String> readableProfiles() {

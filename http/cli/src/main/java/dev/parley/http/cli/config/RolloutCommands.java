@@ -8,13 +8,16 @@ import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.client.UnsealOption;
+import dev.parley.http.cli.shared.client.UntriedOption;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -38,7 +41,7 @@ final class RolloutCommands {
                 new Show(),
                 new Watch(),
                 CommandGroup.named("pause", "Pauses a roll-out at its current stage.", new Steer("pause")),
-                CommandGroup.named("continue", "Resumes a paused roll-out.", new Advance("continue")),
+                CommandGroup.named("continue", "Resumes a paused roll-out.", new Continue()),
                 CommandGroup.named(
                         "finish",
                         "Skips the remaining stages of a roll-out, and gives the change to all instances now.",
@@ -64,6 +67,13 @@ final class RolloutCommands {
                 + (reason.isEmpty() ? "" : "  (" + reason + ")");
     }
 
+    /** How to go on, if the roll-out has paused for its untried targets. */
+    private static List<String> advice(JsonNode rollout) {
+        return rollout.path("cause").asText().equals("untried")
+                ? Targets.of(rollout).pauseAdvice(rollout.path("id").asText())
+                : List.of();
+    }
+
     private static String countIfAny(JsonNode clients, String status) {
         return clients.path(status).asLong() == 0 ? "" : ", " + status + " " + clients.path(status);
     }
@@ -72,10 +82,10 @@ final class RolloutCommands {
             name = "start",
             description =
                     "Starts a roll-out of a new value for one path, and prints the roll-out's id. Requires at least one"
-                            + " --stage.")
+                            + " --stage, unless a protection has default stages.")
     static final class Start extends AskingCommand {
         @Mixin
-        ChangeOptions change = new ChangeOptions("0");
+        ChangeOptions change = ChangeOptions.alwaysStaged();
 
         @Mixin
         UnsealOption unseal = new UnsealOption();
@@ -99,13 +109,10 @@ final class RolloutCommands {
 
         @Override
         public void run() {
-            if (!change.isStaged()) {
-                throw usageError("a roll-out requires at least one stage, such as --stage 5%:10m");
-            }
             ObjectNode body = change.body(Endpoint.JSON.createObjectNode(), comment);
             body.putArray("changes").add(ChangeOptions.entry(path, content(1, json)));
             change.printResult(
-                    this, unseal.send(change.url(), attempt -> change.send(attempt, url -> post(url, body))));
+                    this, unseal.send(change.url(), attempt -> change.send(this, attempt, url -> post(url, body))));
         }
     }
 
@@ -131,7 +138,7 @@ final class RolloutCommands {
 
     @Command(
             name = "show",
-            description = "Shows a roll-out, and the status of each instance that has read the new value.")
+            description = "Shows a roll-out, its targets, and the status of each instance that has read the new value.")
     static final class Show extends AskingCommand {
         @Parameters(paramLabel = "<id>", description = "The id of the roll-out.")
         String id = "";
@@ -153,10 +160,13 @@ final class RolloutCommands {
                                         ? ": " + health.path("reason").asText()
                                         : "");
             }
+            Targets.of(answer.json()).lines().forEach(line -> text.append("\n  ")
+                    .append(line));
             for (JsonNode report : answer.json().path("reports")) {
                 text.append("\n  ").append(report.path("client").asText()).append("  ");
                 text.append(report.path("status").asText());
             }
+            advice(answer.json()).forEach(line -> text.append('\n').append(line));
             print(answer, text.toString());
         }
     }
@@ -178,6 +188,7 @@ final class RolloutCommands {
                 if (!line.equals(shown)) {
                     print(answer, line);
                     terminal.out().flush();
+                    advice(rollout).forEach(this::note);
                     shown = line;
                 }
                 switch (rollout.path("state").asText()) {
@@ -216,6 +227,7 @@ final class RolloutCommands {
             String query = comment.isEmpty() ? "" : "?comment=" + Endpoint.encode(comment);
             var answer = send(URL + "/" + Endpoint.encodeName(id) + ":" + wish + query);
             print(answer, line(answer.json(), true));
+            advice(answer.json()).forEach(this::note);
         }
 
         NodeAnswer send(String url) {
@@ -225,7 +237,7 @@ final class RolloutCommands {
 
     /** Continuing and finishing give the value to more clients, so a protection or a freeze can refuse them. */
     @Command
-    static final class Advance extends Steer {
+    static class Advance extends Steer {
         @Mixin
         EmergencyOption emergency = new EmergencyOption();
 
@@ -236,6 +248,21 @@ final class RolloutCommands {
         @Override
         NodeAnswer send(String url) {
             return emergency.send(url, super::send);
+        }
+    }
+
+    @Command
+    static final class Continue extends Advance {
+        @Mixin
+        UntriedOption untried = new UntriedOption();
+
+        Continue() {
+            super("continue");
+        }
+
+        @Override
+        NodeAnswer send(String url) {
+            return super.send(untried.addTo(url));
         }
     }
 }

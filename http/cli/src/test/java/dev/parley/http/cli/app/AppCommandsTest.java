@@ -106,17 +106,14 @@ final class AppCommandsTest {
     }
 
     @Test
-    void aRequiredRolloutComesWithAWarningThatItNeedsInstances() {
-        admin("config protect --profile prod --staged");
-        String warning = "cannot finish without a running instance";
+    void aPlanNamesTheUntriedTargetsOfARequiredRollout() {
+        admin("config protect --profile prod --staged --stage 1:1h");
+        String untried = "no instance can try the change: shop/prod";
 
-        assertRefused("admin", "app delete shop", warning);
-        node.run("admin", "app rename shop store --review --stage zone=a:1h --plan")
-                .assertFails(ExitCode.OK, warning);
-        var emergency = node.run("admin", "app rename shop store --emergency now");
-        assertEquals(ExitCode.OK, emergency.exitCode(), emergency::errors);
-        assertFalse(emergency.errors().contains(warning));
-        assertRenamed();
+        assertRefused("admin", "app delete shop", "--stage 1:1h, which is the default with --review");
+        assertTrue(admin("app delete shop --review --plan").contains(untried));
+        assertFalse(admin("app delete shop --emergency now --plan").contains(untried));
+        node.run("admin", "app delete shop --review").assertFails(ExitCode.OK, untried);
     }
 
     @Test

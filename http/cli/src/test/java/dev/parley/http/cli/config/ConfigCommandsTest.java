@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.fixture.CannedNode;
+import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -14,6 +17,7 @@ import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.server.TestServer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -124,6 +128,30 @@ final class ConfigCommandsTest {
             assertNotEquals(ExitCode.OK, run(line, new byte[0]));
             assertTrue(errors().contains("--unseal"), this::errors);
             printed(line + " --unseal");
+        }
+    }
+
+    @Test
+    void aRolloutWarnsOfItsUntriedTargetsButNotOfPlainPaths() {
+        String id = printed("config rollout start orders/prod/db/pool 30 --stage 1,zone=a:1h --stage 2:1h");
+        assertTrue(id.matches("[0-9]+\n"), id);
+        assertEquals("warning: untried targets, for which no instance can try the change: orders/prod\n", errors());
+        assertTrue(printed("config rollout show " + id.strip()).contains("\n  target orders/prod  untried"));
+        var stages = server.get("/v1/config-rollouts/" + id.strip()).json().path("stages");
+        assertEquals("1,zone=a:1h 2:1h", Stages.text(stages));
+        assertEquals(1, stages.at("/0/instances").asInt());
+
+        printed("config rollout start pool 30 --stage 1:1h");
+        assertEquals("", errors());
+    }
+
+    @Test
+    void anUnknownInstanceMayRunAnOldConfiguration() throws IOException {
+        String instances = "{\"items\":[{\"client\":\"web-1\",\"state\":\"unknown\"}]}";
+        try (var node = new CannedNode(Map.of("/v1/config-instances/orders", instances))) {
+            CommandRun list = node.run("config instances orders");
+            assertTrue(list.output().endsWith("  unknown\n"), list::outputSoFar);
+            assertTrue(list.errors().contains("may still run an old configuration"), list::errors);
         }
     }
 

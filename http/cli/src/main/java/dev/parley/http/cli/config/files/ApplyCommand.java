@@ -49,10 +49,10 @@ public final class ApplyCommand extends FilesCommand {
             printUnchanged(plan, isDeferred);
             return;
         }
-        dryRun(plan, since);
+        dryRun(plan, since, JsonNodeFactory.instance.arrayNode());
         ObjectNode body = change.body(plan.release(since), comment);
         ObjectNode result = (ObjectNode)
-                change.send(change.url(), url -> send(url, body, plan)).json();
+                change.send(this, change.url(), url -> send(url, body, plan)).json();
         print(withPlan(result, plan), change.result(result));
         change.noteNextStep(this, result);
         attachSchemas(plan);

@@ -1,9 +1,11 @@
 package dev.parley.http.cli.config.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -184,11 +186,25 @@ abstract class FilesCommand extends AskingCommand {
         }
     }
 
-    /** Has a node check the changes without making them, and warns of their effect on applications. */
-    final void dryRun(FilePlan plan, long since) {
+    /**
+     * Has a node check the changes without making them, and warns of their effect on applications.
+     *
+     * @param stages empty to check the changes as a release
+     */
+    final void dryRun(FilePlan plan, long since, ArrayNode stages) {
         PlanEffect.renamedVariables(plan).forEach(this::warn);
         ObjectNode release = plan.release(since);
-        effect = PlanEffect.ofDryRun(url -> send(url, release, plan));
+        if (!stages.isEmpty()) {
+            release.set("stages", stages);
+            release.putObject("stop_when").put("silent", ChangeOptions.SILENT_DEFAULT);
+        }
+        effect = PlanEffect.ofDryRun(
+                this,
+                stages.isEmpty() ? "/v1/config-releases" : "/v1/config-rollouts",
+                url -> send(url, release, plan));
+        if (stages.isEmpty() && !effect.needsRollout()) {
+            effect = effect.withoutTargets();
+        }
         effect.warnings().forEach(this::warn);
         if (effect.json().isMissingNode()) {
             // A former release would store a schema as an ordinary value, and check nothing against it.

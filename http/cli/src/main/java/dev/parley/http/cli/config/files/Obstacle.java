@@ -1,9 +1,12 @@
 package dev.parley.http.cli.config.files;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.EmergencyOption;
+import dev.parley.http.cli.shared.client.SuggestedStages;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.data.Key;
@@ -11,15 +14,33 @@ import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A reason why a valid change would be refused, as a dry run reports it. */
-public record Obstacle(String type, String path) {
+/**
+ * A reason why a valid change would be refused, as a dry run reports it.
+ *
+ * @param stages what to suggest if the change needs a roll-out
+ */
+public record Obstacle(String type, String path, SuggestedStages stages) {
+    private static final String NEEDS_ROLLOUT = "needs-rollout";
+
+    static Obstacle read(AskingCommand command, JsonNode json) {
+        String type = json.path("type").asText();
+        String path = json.path("path").asText();
+        return new Obstacle(
+                type, path, type.equals(NEEDS_ROLLOUT) ? SuggestedStages.read(command, path) : SuggestedStages.USUAL);
+    }
+
+    boolean isMissingRollout() {
+        return type.equals(NEEDS_ROLLOUT);
+    }
+
     boolean isMissingPermission() {
         return type.equals("permission-denied");
     }
 
     public boolean isClearedBy(ChangeOptions options) {
+        boolean isRolledOut = options.isStaged() || (options.isReview() && stages.areDefault());
         return !isMissingPermission()
-                && (options.isEmergency() || (type.equals("needs-rollout") ? options.isStaged() : options.isReview()));
+                && (options.isEmergency() || (isMissingRollout() ? isRolledOut : options.isReview()));
     }
 
     public String sentence() {
@@ -27,8 +48,9 @@ public record Obstacle(String type, String path) {
         return switch (type) {
             case "frozen" -> shown + " is frozen, so this change must wait; parley config freezes shows why";
             case "needs-review" -> shown + " is protected, so this change needs approval; request it with --review";
-            case "needs-rollout" ->
-                shown + " is protected, so this change must be rolled out in stages, such as --stage zone=a:10m";
+            case NEEDS_ROLLOUT ->
+                shown + " is protected, so this change must be rolled out in stages, such as " + stages.options()
+                        + (stages.areDefault() ? ", which is the default with --review" : "");
             case "permission-denied" ->
                 "you may not change " + shown + "; you need the permission \"write config\" on it"
                         + (ApplicationSchemas.describedBy(Key.of(path)).isPresent()
@@ -36,6 +58,10 @@ public record Obstacle(String type, String path) {
                                 : "");
             default -> "the change of " + shown + " would be refused (" + type + ")";
         };
+    }
+
+    void addTo(ObjectNode json) {
+        json.withArrayProperty("obstacles").addObject().put("type", type).put("path", path);
     }
 
     /** Has the type and status with which a node would refuse the change itself. */
@@ -46,6 +72,7 @@ public record Obstacle(String type, String path) {
                 .put("type", "urn:parley:problem:" + (first.isMissingPermission() ? "forbidden" : first.type()))
                 .put("status", first.isMissingPermission() ? 403 : 409)
                 .put("title", first.sentence());
+        obstacles.forEach(obstacle -> obstacle.addTo(problem));
         String reasons =
                 obstacles.stream().map(obstacle -> "\n  " + obstacle.sentence()).collect(Collectors.joining());
         return EmergencyOption.explained(

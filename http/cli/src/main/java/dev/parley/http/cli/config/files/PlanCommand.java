@@ -1,7 +1,12 @@
 package dev.parley.http.cli.config.files;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.OneLine;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -14,8 +19,17 @@ public final class PlanCommand extends FilesCommand {
     @Option(names = "--exit-code", description = "Exit with 1 if the files differ from the stored configuration.")
     boolean failOnDifference;
 
+    @Option(
+            names = "--stage",
+            converter = OneLine.class,
+            paramLabel = "<instances:time>",
+            description = "Plan a roll-out with this stage, as apply takes it, and name the targets for which no"
+                    + " instance can try the change. Repeat the flag for each stage.")
+    List<String> stages = new ArrayList<>();
+
     @Override
     public void run() {
+        ArrayNode parsedStages = Stages.parse(spec.commandLine(), stages);
         FilePlan plan = plan();
         if (plan.hasChanges()) {
             // A plan that exceeds the limits of a release is refused before its many lines are printed.
@@ -23,7 +37,7 @@ public final class PlanCommand extends FilesCommand {
         }
         try {
             if (plan.hasChanges()) {
-                dryRun(plan, plan.revision());
+                dryRun(plan, plan.revision(), parsedStages);
             }
         } finally {
             // The differences help to understand a refusal too.

@@ -7,7 +7,9 @@ import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.cli.config.files.format.FileFormat;
+import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,43 +27,53 @@ import java.util.stream.Stream;
  * What a plan means for applications, as a node's dry run has computed it.
  *
  * @param json missing if nothing changes, or if the node runs a former release
+ * @param targets empty unless the change is to be rolled out
  */
-public record PlanEffect(JsonNode json, List<Obstacle> obstacles) {
-    public static final PlanEffect UNKNOWN = new PlanEffect(MissingNode.getInstance(), List.of());
+public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets targets) {
+    public static final PlanEffect UNKNOWN = new PlanEffect(MissingNode.getInstance(), List.of(), Targets.NONE);
 
     private static final int NAMES_SHOWN_MAX = 5;
 
-    /** @param send posts the release to the URL that it is given */
-    public static PlanEffect ofDryRun(Function<String, NodeAnswer> send) {
+    /**
+     * @param path of the request for releases, or for roll-outs
+     * @param send posts the change to the URL that it is given
+     */
+    public static PlanEffect ofDryRun(AskingCommand command, String path, Function<String, NodeAnswer> send) {
         try {
-            JsonNode answer =
-                    send.apply("/v1/config-releases?dry_run=true&effect=true").json();
+            JsonNode answer = send.apply(path + "?dry_run=true&effect=true").json();
             return new PlanEffect(
                     answer.path("effect"),
                     answer.path("obstacles")
                             .valueStream()
-                            .map(obstacle -> new Obstacle(
-                                    obstacle.path("type").asText(),
-                                    obstacle.path("path").asText()))
-                            .toList());
+                            .map(obstacle -> Obstacle.read(command, obstacle))
+                            .toList(),
+                    Targets.of(answer));
         } catch (CommandFailure failure) {
             if (failure.status() != 400
                     || !failure.problem().path("field").asText().equals("effect")) {
                 throw failure;
             }
-            return new PlanEffect(
-                    send.apply("/v1/config-releases?dry_run=true").json().path("effect"), List.of());
+            return new PlanEffect(send.apply(path + "?dry_run=true").json().path("effect"), List.of(), Targets.NONE);
         }
+    }
+
+    public boolean needsRollout() {
+        return obstacles.stream().anyMatch(Obstacle::isMissingRollout);
+    }
+
+    /** The same effect for a change that reaches all instances at once, and therefore has no canaries. */
+    public PlanEffect withoutTargets() {
+        return new PlanEffect(json, obstacles, Targets.NONE);
     }
 
     public void addTo(ObjectNode plan) {
         if (json.isObject()) {
             plan.set("effect", json);
         }
-        obstacles.forEach(obstacle -> plan.withArrayProperty("obstacles")
-                .addObject()
-                .put("type", obstacle.type())
-                .put("path", obstacle.path()));
+        obstacles.forEach(obstacle -> obstacle.addTo(plan));
+        if (targets.json().isObject()) {
+            plan.set("targets", targets.json());
+        }
     }
 
     /** One line for all profiles of an application that change in the same way. */
@@ -84,6 +96,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles) {
         if (!lines.isEmpty()) {
             lines.addFirst("effect on applications");
         }
+        targets.untriedSummary().ifPresent(lines::add);
         return lines;
     }
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.ListedScope;
+import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -42,6 +44,9 @@ public final class ProtectionCommands {
         if (protection.path("staged").asBoolean()) {
             rules.add("a roll-out whose first stage lasts at least "
                     + protection.path("min_duration").asText());
+        }
+        if (!protection.path("stages").isEmpty()) {
+            rules.add("default stages " + Stages.text(protection.path("stages")));
         }
         return String.join("; ", rules);
     }
@@ -99,6 +104,14 @@ public final class ProtectionCommands {
                 description = "With --staged, the minimum duration of the first stage. Default: ${DEFAULT-VALUE}.")
         String minDuration = "1m";
 
+        @Option(
+                names = "--stage",
+                converter = OneLine.class,
+                paramLabel = "<instances:time>",
+                description = "With --staged, add a default stage, such as 1:10m, for --review and parley config"
+                        + " rollout start to use if they have no --stage. Repeat the flag for each stage.")
+        List<String> stages = new ArrayList<>();
+
         @Override
         public void run() {
             ObjectNode body =
@@ -109,6 +122,12 @@ public final class ProtectionCommands {
                 body.put("min_duration", minDuration);
             } else if (hasOption("--min-duration")) {
                 throw usageError("--min-duration requires --staged");
+            }
+            if (!stages.isEmpty()) {
+                if (!isStaged) {
+                    throw usageError("--stage requires --staged");
+                }
+                body.set("stages", Stages.parse(spec.commandLine(), stages));
             }
             put(PROTECTIONS + scope.query(), body);
             printWithWarnings("protected " + scope.text() + ": " + rules(body));
@@ -139,7 +158,8 @@ public final class ProtectionCommands {
                             "except",
                             "staged",
                             "min_duration",
-                            "author"));
+                            "author",
+                            "stages"));
         }
     }
 
@@ -170,23 +190,34 @@ public final class ProtectionCommands {
         public void run() {
             delete(FREEZES + scope.query());
             print(scope.json(), "ended the freeze of " + scope.text());
-            pausedRollouts()
-                    .forEach(id -> note(
-                            "roll-out " + id + " is still paused; to resume it: parley config rollout continue " + id));
+            try {
+                notePausedRollouts();
+            } catch (CommandFailure unreadable) {
+                // The freeze has ended, so the user only misses the reminder.
+            }
         }
 
-        private List<String> pausedRollouts() {
-            try {
-                return get("/v1/config-rollouts")
-                        .json()
-                        .path("items")
-                        .valueStream()
-                        .filter(rollout -> rollout.path("state").asText().equals("paused"))
-                        .map(rollout -> rollout.path("id").asText())
-                        .toList();
-            } catch (CommandFailure unreadable) {
-                return List.of(); // The freeze has ended, so the user only misses the reminder.
+        /** Continuing a roll-out that paused for another cause could spread a bad value, so that is never advised. */
+        private void notePausedRollouts() {
+            JsonNode freezes = get(FREEZES).json().path("items");
+            for (JsonNode rollout : get("/v1/config-rollouts").json().path("items")) {
+                if (!rollout.path("state").asText().equals("paused")) {
+                    continue;
+                }
+                String id = rollout.path("id").asText();
+                if (!rollout.has("cause")) {
+                    // An older node records no cause, so only the user can tell whether it was the freeze.
+                    note("roll-out " + id + " is still paused" + ReviewText.optional(": ", rollout.path("reason")));
+                } else if (rollout.path("cause").asText().equals("freeze") && !isFrozen(rollout, freezes)) {
+                    note("roll-out " + id + " is still paused; to resume it: parley config rollout continue " + id);
+                }
             }
+        }
+
+        private static boolean isFrozen(JsonNode rollout, JsonNode freezes) {
+            return freezes.valueStream().anyMatch(freeze -> rollout.path("paths")
+                    .valueStream()
+                    .anyMatch(path -> ListedScope.covers(freeze, path.asText())));
         }
     }
 

@@ -47,7 +47,8 @@ public final class ReviewCommands {
     @Command(
             name = "show",
             aliases = "get",
-            description = "Shows a review, with the old and new values and any roll-out stages.")
+            description =
+                    "Shows a review, with the old and new values, any roll-out stages, and the untried targets that an approval accepts.")
     static final class Show extends AskingCommand {
         @Parameters(paramLabel = "<id>", description = "The id of the review.")
         String id = "";

@@ -3,6 +3,8 @@ package dev.parley.http.cli.config.protection;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.config.files.JsonValues;
+import dev.parley.http.cli.shared.client.Stages;
+import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.output.Fields;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +21,21 @@ public final class ReviewText {
 
     private ReviewText() {}
 
-    /** Says who approved an item of the history or a roll-out, or which emergency it was made in. */
+    /** Says who approved an item of the history or a roll-out, who accepted its untried targets, and which emergency it was made in. */
     public static Optional<String> authorization(JsonNode change) {
         List<String> parts = new ArrayList<>();
         if (change.has("review")) {
             parts.add("approved by " + Fields.cell(change.path("approved_by")) + " in review "
                     + change.path("review").asText());
+        }
+        if (!change.path("untried_accepted_by").isEmpty()) {
+            // Without access control, the user has no name.
+            String users = change.path("untried_accepted_by")
+                    .valueStream()
+                    .filter(user -> !user.asText().isEmpty())
+                    .map(Fields::cell)
+                    .collect(Collectors.joining(", "));
+            parts.add("untried targets accepted" + (users.isEmpty() ? "" : " by " + users));
         }
         if (change.has("emergency")) {
             parts.add("emergency" + optional(" declared by ", change.path("emergency_by"))
@@ -72,6 +83,10 @@ public final class ReviewText {
         if (!review.has("changes")) {
             lines.add("to see the values, you need the permission read config on " + Fields.cell(review.path("paths")));
         }
+        boolean isOpen = review.path("state").asText().equals("open");
+        Targets.of(review)
+                .untriedInFull()
+                .ifPresent(untried -> lines.add(untried + (isOpen ? "; the approval accepts them" : "")));
         if (review.path("may_approve").asBoolean()) {
             lines.add("to approve it: parley config review approve "
                     + review.path("id").asText());
@@ -84,22 +99,9 @@ public final class ReviewText {
             return "for all instances at once";
         }
         return "in stages "
-                + review.path("stages").valueStream().map(ReviewText::stage).collect(Collectors.joining(" "))
+                + Stages.text(review.path("stages"))
                 + ", with the thresholds " + Fields.cell(review.path("stop_when"))
                 + optional(" and the health query ", review.path("healthy"));
-    }
-
-    /** A stage as {@code --stage} takes it. */
-    private static String stage(JsonNode stage) {
-        List<String> clients = new ArrayList<>();
-        String labels = stage.path("labels").asText();
-        if (labels.isEmpty() || stage.path("percent").asInt() < 100) {
-            clients.add(stage.path("percent") + "%");
-        }
-        if (!labels.isEmpty()) {
-            clients.add(labels);
-        }
-        return String.join(",", clients) + ":" + stage.path("for").asText();
     }
 
     private static String change(JsonNode change) {

@@ -69,7 +69,7 @@ public final class ConfigHistoryCommand extends AskingCommand {
         List<JsonNode> items = merge(prefixes().stream().map(this::open).toList(), count);
         List<String> columns = new ArrayList<>(List.of("revision", "at", "type", "path", "author"));
         // Most histories have no reviews or emergencies, and their tables need no columns for them.
-        Stream.of("approved_by", "emergency")
+        Stream.of("approved_by", "untried_accepted_by", "emergency")
                 .filter(field -> items.stream().anyMatch(item -> item.has(field)))
                 .forEach(columns::add);
         columns.addAll(List.of("comment", "state", "value"));
@@ -163,7 +163,7 @@ public final class ConfigHistoryCommand extends AskingCommand {
     }
 
     private static String authorization(JsonNode item) {
-        // The history shows the author of a roll-out only here, beside its approvers or its emergency.
+        // The history shows the author of a roll-out only here, beside those who authorized it.
         String author = item.path("type").asText().equals("rollout") ? words("  by ", item.path("author")) : "";
         return ReviewText.authorization(item)
                 .map(text -> author + "  (" + text + ")")

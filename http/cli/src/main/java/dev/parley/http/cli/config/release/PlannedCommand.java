@@ -16,7 +16,6 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,13 +55,8 @@ public abstract class PlannedCommand extends AskingCommand {
      * @return whether the command should go on to publish the plan
      */
     protected final boolean check(ReleasePlan plan, List<String> steps) {
-        PlanEffect effect = plan.isEmpty() ? PlanEffect.UNKNOWN : PlanEffect.ofDryRun(url -> send(url, plan.body()));
+        PlanEffect effect = plan.isEmpty() ? PlanEffect.UNKNOWN : dryRun(plan);
         effect.warnings().forEach(this::warn);
-        if (!change.isEmergency()
-                && effect.obstacles().stream()
-                        .anyMatch(obstacle -> obstacle.type().equals("needs-rollout"))) {
-            requiredRolloutWarning().ifPresent(this::warn);
-        }
         List<Obstacle> obstacles = effect.obstacles().stream()
                 .filter(obstacle -> !obstacle.isClearedBy(change))
                 .toList();
@@ -80,9 +74,10 @@ public abstract class PlannedCommand extends AskingCommand {
         return true;
     }
 
-    /** What the user should know before starting the roll-out that a protection requires. */
-    protected Optional<String> requiredRolloutWarning() {
-        return Optional.empty();
+    private PlanEffect dryRun(ReleasePlan plan) {
+        PlanEffect effect = PlanEffect.ofDryRun(this, "/v1/config-releases", url -> send(url, plan.body()));
+        boolean isRolledOut = change.isStaged() || (effect.needsRollout() && !change.isEmergency());
+        return isRolledOut ? effect : effect.withoutTargets();
     }
 
     /** @param defaultComment for the history, unless the user gave a comment */
@@ -101,10 +96,11 @@ public abstract class PlannedCommand extends AskingCommand {
             return;
         }
         ObjectNode body = change.body(plan.body(), comment.isEmpty() ? defaultComment : comment);
-        ObjectNode result =
-                (ObjectNode) change.send(change.url(), url -> send(url, body)).json();
+        ObjectNode result = (ObjectNode)
+                change.send(this, change.url(), url -> send(url, body)).json();
         print(withWarnings(result), change.result(result));
         note(change.outcome(result));
+        change.noteRollout(this, result);
     }
 
     /** The current revision may be somebody else's release, which a script could then pass to {@code undo}. */

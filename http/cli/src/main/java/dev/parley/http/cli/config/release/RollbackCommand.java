@@ -91,7 +91,7 @@ public final class RollbackCommand extends RevertingCommand {
         ObjectNode body = change.body(
                 change.isReview() ? Endpoint.JSON.createObjectNode().set("rollback", rollback) : rollback, comment);
         NodeAnswer answer =
-                change.send(change.isReview() ? change.url() : "/v1/config-rollbacks", url -> send(url, body));
+                change.send(this, change.isReview() ? change.url() : "/v1/config-rollbacks", url -> send(url, body));
         answer.json()
                 .path("secrets")
                 .forEach(secret -> warn(secret.asText() + " has the secret of revision " + revision + " again"));

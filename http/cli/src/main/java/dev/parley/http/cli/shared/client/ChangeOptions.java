@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +20,7 @@ public final class ChangeOptions {
      * A pipeline has nobody watching, so a stage must produce evidence. A share rather than a count, because in a large fleet some client is
      * always still restarting when a stage ends.
      */
-    private static final String SILENT_DEFAULT = "50%";
+    public static final String SILENT_DEFAULT = "50%";
 
     @Mixin
     private RolloutOptions rollout;
@@ -29,17 +33,30 @@ public final class ChangeOptions {
     @Mixin
     private EmergencyOption emergency = new EmergencyOption();
 
+    private final boolean isAlwaysStaged;
+
     public ChangeOptions() {
-        this(SILENT_DEFAULT);
+        this(SILENT_DEFAULT, false);
     }
 
-    public ChangeOptions(String silentDefault) {
-        rollout = new RolloutOptions(silentDefault);
+    private ChangeOptions(String silentDefault, boolean isAlwaysStaged) {
+        this.rollout = new RolloutOptions(silentDefault);
+        this.isAlwaysStaged = isAlwaysStaged;
+    }
+
+    /** For a command whose change is a roll-out even without {@code --stage}, in the default stages of a protection. */
+    public static ChangeOptions alwaysStaged() {
+        return new ChangeOptions("0", true);
     }
 
     public boolean isReview() {
         if (isReview && emergency.isGiven()) {
             throw new CommandFailure(ExitCode.USAGE, "--review and --emergency cannot be combined");
+        }
+        if (isReview && rollout.acceptsUntried()) {
+            throw new CommandFailure(
+                    ExitCode.USAGE,
+                    "--review and --untried cannot be combined, because the approval accepts the untried targets");
         }
         return isReview;
     }
@@ -53,8 +70,10 @@ public final class ChangeOptions {
         return emergency;
     }
 
+    /** Whether the user asked for a roll-out. A review can also become one through a protection's default stages. */
     public boolean isStaged() {
-        return rollout.fields().isPresent();
+        rollout.check(isReview() || isAlwaysStaged);
+        return isAlwaysStaged || rollout.hasStages() || rollout.hasStopConditions();
     }
 
     /** Whether the change becomes a roll-out or a review, so that its result is an id instead of a revision. */
@@ -86,11 +105,13 @@ public final class ChangeOptions {
 
     /** Adds the stages and the comment, if there are any, to the body of a release. */
     public ObjectNode body(ObjectNode release, String comment) {
-        if (isReview) {
+        if (isReview || !rollout.hasStages()) {
             // A protection that requires a roll-out also requires this threshold.
             rollout.defaultSilentTo(SILENT_DEFAULT);
         }
-        rollout.fields().ifPresent(release::setAll);
+        if (isStaged()) {
+            rollout.addTo(release);
+        }
         return comment.isEmpty() ? release : release.put("comment", comment);
     }
 
@@ -99,24 +120,51 @@ public final class ChangeOptions {
      *
      * @param request sends the change to the URL that it is given
      */
-    public NodeAnswer send(String url, Function<String, NodeAnswer> request) {
+    public NodeAnswer send(AskingCommand command, String url, Function<String, NodeAnswer> request) {
         try {
             return request.apply(emergency.addTo(url));
         } catch (CommandFailure failure) {
-            throw isReview ? explained(failure) : EmergencyOption.explained(explained(failure));
+            if (!rollout.hasStages() && failure.problem().path("field").asText().equals("/stages")) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        "a roll-out requires at least one stage, such as --stage 1:10m, unless a protection has default stages");
+            }
+            CommandFailure advised = withAdvice(command, failure);
+            throw isReview ? advised : EmergencyOption.explained(advised);
         }
     }
 
-    private CommandFailure explained(CommandFailure failure) {
-        return switch (failure.type()) {
-            case "needs-review" -> failure.withAdvice("To ask for approval, repeat the command with --review.");
-            case "needs-rollout" ->
-                failure.withAdvice(
-                        isStaged()
-                                ? "Adjust --stage, --rejected or --silent; parley config protections shows the rules."
-                                : "To roll the change out, add stages, such as --stage zone=a:10m.");
-            default -> failure;
-        };
+    /** Advises on all obstacles at once, so that the next attempt can succeed. */
+    private CommandFailure withAdvice(AskingCommand command, CommandFailure failure) {
+        // An older node reports only the first obstacle, as the problem itself.
+        Map<String, String> paths = new HashMap<>(
+                Map.of(failure.type(), failure.problem().path("path").asText()));
+        failure.problem()
+                .path("obstacles")
+                .forEach(obstacle -> paths.put(
+                        obstacle.path("type").asText(), obstacle.path("path").asText()));
+        boolean lacksReview = !isReview && paths.containsKey("needs-review");
+        String stagedPath = paths.get("needs-rollout");
+        List<String> advice = new ArrayList<>();
+        if (!isReview && paths.containsKey("frozen")) {
+            advice.add("The change must wait for the end of the freeze; parley config freezes shows why.");
+        }
+        if (stagedPath != null && !isStaged()) {
+            SuggestedStages stages = SuggestedStages.read(command, stagedPath);
+            advice.add(
+                    lacksReview
+                            ? "To ask for approval of a roll-out, repeat the command with --review"
+                                    + (stages.areDefault() ? "." : " and stages, such as " + stages.options() + ".")
+                            : "To roll the change out, add stages, such as " + stages.options() + ".");
+        } else {
+            if (lacksReview) {
+                advice.add("To ask for approval, repeat the command with --review.");
+            }
+            if (stagedPath != null) {
+                advice.add("Adjust --stage, --rejected or --silent; parley config protections shows the rules.");
+            }
+        }
+        return advice.isEmpty() ? failure : failure.withAdvice(String.join("\n  ", advice));
     }
 
     /** Prints the revision of a release, or the id of a roll-out or review. */
@@ -135,6 +183,20 @@ public final class ChangeOptions {
             command.note(outcome(answer));
         } else {
             command.report(outcome(answer));
+        }
+        noteRollout(command, answer);
+    }
+
+    /** Tells the user what the command line did not show: the default stages, and the targets that nobody can try. */
+    public void noteRollout(AskingCommand command, JsonNode answer) {
+        if (!rollout.hasStages() && answer.has("stages")) {
+            command.note("the roll-out has the protection's default stages: " + Stages.text(answer.path("stages")));
+        }
+        Targets targets = Targets.of(answer);
+        if (isReview) {
+            targets.untriedSummary().ifPresent(summary -> command.note(summary + "; the approval accepts them"));
+        } else {
+            targets.startWarning(result(answer)).ifPresent(warning -> command.note("warning: " + warning));
         }
     }
 

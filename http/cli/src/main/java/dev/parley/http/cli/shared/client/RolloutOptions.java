@@ -1,27 +1,27 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** The options of every command that can start a roll-out: its stages, and when it stops. */
+/** The options of every command that can start a roll-out: its stages, when it stops, and the targets that may stay untried. */
 public final class RolloutOptions {
     @Option(
             names = "--stage",
             converter = OneLine.class,
             paramLabel = "<instances:time>",
-            description = "Add a roll-out stage, with the instances that get the change (a percentage, labels or"
-                    + " both) and the stage's duration, such as 5%%:10m, zone=a:30m or 50%%,zone=b:1h. Repeat the"
-                    + " flag for each stage.")
+            description = "Add a roll-out stage, with the instances that get the change and the stage's duration."
+                    + " Select a number of instances of each application and profile, a percentage, or labels, as in"
+                    + " 1:10m, 5%%:10m, zone=a:30m or 1,zone=b:1h. Repeat the flag for each stage.")
     private List<String> stages = new ArrayList<>();
 
     @Option(
@@ -50,6 +50,9 @@ public final class RolloutOptions {
                     + " of a stage.")
     private Optional<String> healthy = Optional.empty();
 
+    @Mixin
+    private UntriedOption untried = new UntriedOption();
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
@@ -64,42 +67,39 @@ public final class RolloutOptions {
         }
     }
 
-    /** The fields {@code stages} and {@code stop_when} of a request; empty without {@code --stage}. */
-    public Optional<ObjectNode> fields() {
-        if (stages.isEmpty()) {
-            ParseResult given = command.commandLine().getParseResult();
-            if (given.hasMatchedOption("--rejected") || given.hasMatchedOption("--silent")) {
-                throw new ParameterException(command.commandLine(), "--rejected and --silent require --stage");
-            }
-            if (healthy.isPresent()) {
-                throw new ParameterException(command.commandLine(), "--healthy requires --stage");
-            }
-            return Optional.empty();
-        }
-        ObjectNode fields = Endpoint.JSON.createObjectNode();
-        ArrayNode all = fields.putArray("stages");
-        stages.forEach(stage -> all.add(stage(stage)));
-        fields.putObject("stop_when").put("rejected", rejected).put("silent", silent);
-        healthy.ifPresent(query -> fields.put("healthy", query));
-        return Optional.of(fields);
+    boolean hasStages() {
+        return !stages.isEmpty();
     }
 
-    private ObjectNode stage(String text) {
-        int colon = text.lastIndexOf(':');
-        if (colon < 1) {
+    boolean acceptsUntried() {
+        return !untried.names().isEmpty();
+    }
+
+    /** Whether the user has said when a roll-out should stop. */
+    boolean hasStopConditions() {
+        ParseResult given = command.commandLine().getParseResult();
+        return given.hasMatchedOption("--rejected") || given.hasMatchedOption("--silent") || healthy.isPresent();
+    }
+
+    /** @param mayUseDefaultStages whether a protection's default stages can take the place of {@code --stage} */
+    void check(boolean mayUseDefaultStages) {
+        if (hasStages()) {
+            Stages.parse(command.commandLine(), stages);
+        } else if (!mayUseDefaultStages && (hasStopConditions() || acceptsUntried())) {
             throw new ParameterException(
-                    command.commandLine(),
-                    "--stage must have the form instances:duration, such as 5%:10m or zone=a:30m, but was " + text);
+                    command.commandLine(), "--rejected, --silent, --healthy and --untried require --stage");
         }
-        ObjectNode stage = Endpoint.JSON.createObjectNode().put("for", text.substring(colon + 1));
-        List<String> labels = new ArrayList<>();
-        for (String part : text.substring(0, colon).split(",")) {
-            if (part.matches("[0-9]{1,3}%")) {
-                stage.put("percent", Integer.parseInt(part.substring(0, part.length() - 1)));
-            } else {
-                labels.add(part);
-            }
+    }
+
+    /** Adds the fields of a roll-out to the body of a release. Without {@code stages}, the node looks for default stages. */
+    void addTo(ObjectNode body) {
+        if (hasStages()) {
+            body.set("stages", Stages.parse(command.commandLine(), stages));
         }
-        return labels.isEmpty() ? stage : stage.put("labels", String.join(",", labels));
+        body.putObject("stop_when").put("rejected", rejected).put("silent", silent);
+        healthy.ifPresent(query -> body.put("healthy", query));
+        if (acceptsUntried()) {
+            untried.names().forEach(body.putArray("untried")::add);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.parley.http.cli.config.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -286,6 +287,16 @@ final class ConfigFilesCommandTest {
         assertEquals("50%", rollout.at("/stop_when/silent").asText());
         assertEquals("{}", stored());
         failsWithoutAChange(1, "409", "plan", file);
+    }
+
+    @Test
+    void aPlanNamesUntriedTargetsOnlyForARollout() throws IOException {
+        succeeds("apply", write("a-prod.yml", "x: 1"), "--profiles", "prod");
+        String file = write("a-prod.yml", "x: 2");
+
+        assertFalse(succeeds("plan", file, "--profiles", "prod").contains("untried"));
+        String staged = succeeds("plan", file, "--profiles", "prod", "--stage", "1:5m");
+        assertTrue(staged.contains("no instance can try the change: a/prod\n"), staged);
     }
 
     @Test

@@ -1,9 +1,12 @@
 package dev.parley.http.cli.config.protection;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.cli.fixture.CannedNode;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for protections, freezes and reviews, and the options that they add to other commands. */
 final class ProtectionCommandsTest {
@@ -39,6 +44,12 @@ final class ProtectionCommandsTest {
 
     private static void assertContains(String expected, String text) {
         assertTrue(text.contains(expected), text);
+    }
+
+    private String notes(String user, String line) {
+        CommandRun run = node.run(user, line);
+        run.output();
+        return run.errors();
     }
 
     private String canaryValues() {
@@ -68,12 +79,13 @@ final class ProtectionCommandsTest {
                 node.output("lead", "config review approve " + id).replace("review " + id + " started roll-out ", "");
         assertEquals(expected, canaryValues());
         assertContains(
-                "by dev  (approved by lead in review " + id + ")", node.output("dev", "config history --limit 1"));
+                "by dev  (approved by lead in review " + id + "; untried targets accepted by lead)",
+                node.output("dev", "config history --limit 1"));
 
         node.output("dev", "config rollout abort " + rollout);
         node.output("admin", command + " --emergency outage");
         assertEquals(expected, canaryValues());
-        assertContains("(emergency declared by admin: outage)", node.output("dev", "config history --limit 1"));
+        assertContains("emergency declared by admin: outage)", node.output("dev", "config history --limit 1"));
     }
 
     @Test
@@ -89,6 +101,100 @@ final class ProtectionCommandsTest {
             node.run("admin", "config " + command).assertFails(ExitCode.FAILED, "--emergency <reason>");
             node.output("admin", "config " + command + " --emergency outage");
         }
+    }
+
+    @Test
+    void unfreezeAdvisesOnlyOnTheRolloutsThatNothingElseHolds() {
+        String frozen = node.output("dev", "config set orders/test/a 1 --stage zone=a:1h");
+        String frozenTwice = node.output("dev", "config set orders/eu/a 1 --stage zone=a:1h");
+        node.output("dev", "config rollout pause " + node.output("dev", "config set orders/us/a 1 --stage zone=a:1h"));
+        node.output("admin", "config freeze --prefix orders/");
+        node.output("admin", "config freeze --profile eu");
+
+        String advice = "roll-out %1$s is still paused; to resume it: parley config rollout continue %1$s\n";
+        assertEquals(advice.formatted(frozen), notes("admin", "config unfreeze --prefix orders/"));
+        assertContains(advice.formatted(frozenTwice), notes("admin", "config unfreeze --profile eu"));
+    }
+
+    @Test
+    void unfreezeShowsTheReasonOfAPauseThatHasNoCause() throws IOException {
+        String rollouts = "{\"items\":[{\"id\":\"7\",\"state\":\"paused\",\"reason\":\"no client has read it\"}]}";
+        try (var older = new CannedNode(Map.of("/v1/config-freezes", "{}", "/v1/config-rollouts", rollouts))) {
+            CommandRun unfreeze = older.run("config unfreeze --profile prod");
+            unfreeze.output();
+            assertEquals("roll-out 7 is still paused: no client has read it\n", unfreeze.errors());
+        }
+    }
+
+    @Test
+    void aRefusalAdvisesOnEverythingThatTheChangeLacks() throws IOException {
+        node.output("admin", "config protect --profile prod --staged --min-duration 2h");
+        node.output("admin", "config freeze --profile prod");
+
+        CommandRun refused = node.run("dev", "config set orders/prod/pool 30");
+        refused.assertFails(ExitCode.FAILED, "must wait for the end of the freeze");
+        refused.assertFails(ExitCode.FAILED, "repeat the command with --review and stages, such as --stage 1:2h.");
+        node.output("dev", "config set orders/prod/pool 30 --review --stage 1:2h");
+
+        node.addLimitedUser("blind", "write config *");
+        node.run("blind", "config set orders/prod/pool 30").assertFails(ExitCode.FAILED, "--review and stages");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "set orders/prod/pool 30",
+                "set orders/prod/pool 30 --rejected 10%",
+                "rollout start orders/prod/pool 30",
+                "rollback orders/ 2",
+                "undo 4"
+            })
+    void aReviewGetsTheDefaultStagesAndNamesItsUntriedTargets(String words) {
+        node.output("admin", "config protect --profile prod --staged --stage 1:1h --stage 50%:2h");
+        assertContains("; default stages 1:1h 50%:2h", node.output("dev", "config protections"));
+        String untried = "no instance can try the change: orders/prod; the approval accepts them\n";
+
+        CommandRun request = node.run("dev", "config " + words + " --review");
+        String id = request.output().strip();
+        assertContains("default stages: 1:1h 50%:2h\n", request.errors());
+        assertContains(untried, request.errors());
+        String shown = node.output("lead", "config review show " + id);
+        assertContains("in stages 1:1h 50%:2h,", shown);
+        assertContains(untried, shown);
+
+        String rollout = node.output("lead", "config review approve " + id).replaceAll(".* ", "");
+        assertContains(
+                "target orders/prod  untried, protected, accepted in the review",
+                node.output("dev", "config rollout show " + rollout));
+    }
+
+    @Test
+    void aPauseForUntriedTargetsAdvisesTheCommandThatEndsIt() {
+        node.output("admin", "config protect --profile prod --approvers leads --except dev --staged --min-duration 1s");
+        CommandRun start = node.run("dev", "config set orders/prod/pool 30 --stage 1:1s");
+        String id = start.output().strip();
+        String command = "config rollout continue " + id + " --untried orders/prod";
+        assertContains("will pause after its first stage", start.errors());
+        assertContains("parley " + command + "\n", start.errors());
+
+        await().atMost(CommandRun.TIMEOUT)
+                .until(() -> node.output("dev", "config rollout show " + id).endsWith("parley " + command));
+        node.output("lead", command);
+
+        assertContains("finished", node.output("dev", "config rollout watch " + id));
+        assertContains("untried targets accepted by lead", node.output("dev", "config rollout show " + id));
+    }
+
+    @Test
+    void anUntriedTargetCanBeAcceptedAtTheStart() {
+        node.output("admin", "config protect --profile prod --approvers leads --except lead --staged --stage 1:1h");
+
+        CommandRun start = node.run("lead", "config rollout start orders/prod/pool 30 --untried orders");
+        String id = start.output().strip();
+
+        assertFalse(start.errors().contains("pause"), start::errors);
+        assertContains("untried, protected, accepted by lead", node.output("dev", "config rollout show " + id));
+        assertContains("(untried targets accepted by lead)", node.output("dev", "config history --limit 1"));
     }
 
     @Test
@@ -135,6 +241,11 @@ final class ProtectionCommandsTest {
         node.run("admin", "config set a 1}2 --review").assertFails(ExitCode.FAILED, "must be JSON");
         node.run("admin", "config delete orders/prod/po --review").assertFails(ExitCode.FAILED, "nothing to delete");
         node.run("admin", "config rollout start a hello --stage 5%:1h").assertFails(ExitCode.FAILED, "must be JSON");
+        node.run("admin", "config rollout start a 1").assertFails(ExitCode.USAGE, "at least one stage");
+        node.run("admin", "config rollout start a 1 --review").assertFails(ExitCode.USAGE, "at least one stage");
+        node.run("admin", "config set a 1 --review --untried a").assertFails(ExitCode.USAGE, "the approval accepts");
+        node.run("admin", "config protect --profile prod --stage 1:1h")
+                .assertFails(ExitCode.USAGE, "requires --staged");
         node.run("admin", "config secrets --review").assertFails(ExitCode.USAGE, "require --reseal");
         assertContains(
                 "no application has the profile prd", node.output("admin", "config protect --profile prd --json"));

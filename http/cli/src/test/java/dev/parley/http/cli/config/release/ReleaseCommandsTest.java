@@ -100,6 +100,7 @@ final class ReleaseCommandsTest {
                 "config plan --profiles prod " + Files.writeString(directory.resolve("orders-prod.yml"), "pool: 1"),
                 "--review");
         assertNotes("dev", promote + " --plan", "--review");
+        assertTrue(node.output("dev", promote + " --plan").contains("no instance can try the change: orders/prod"));
         assertRefused("dev", promote + " --review", "--stage");
 
         node.output("lead", "config review approve " + node.output("dev", promote + " --review --stage zone=a:1h"));

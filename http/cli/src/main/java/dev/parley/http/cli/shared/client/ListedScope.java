@@ -1,0 +1,17 @@
+package dev.parley.http.cli.shared.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.store.command.ProtectedScope;
+import dev.parley.store.data.Key;
+
+/** The scope of an item in a node's list of protections or freezes. */
+public final class ListedScope {
+    private ListedScope() {}
+
+    public static boolean covers(JsonNode item, String path) {
+        ProtectedScope scope = item.has("profile")
+                ? ProtectedScope.profile(item.path("profile").asText())
+                : ProtectedScope.prefix(item.path("prefix").asText());
+        return scope.covers(Key.of(path));
+    }
+}
