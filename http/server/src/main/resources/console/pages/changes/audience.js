@@ -36,7 +36,9 @@ export function reachOf(stages, instances) {
   const shares = sharesAfter(stages);
   const added = expected(shares) - expected(sharesAfter(stages.slice(0, -1)));
   const about = shares.some((share) => share % 100) ? 'about ' : '';
-  const reach = `Reaches ${about}${number(Math.round(expected(shares)))} of ${count(instances.length, 'instance')}${stages.length > 1 ? ', including earlier stages' : ''}.`;
-  if (added >= 1) return { text: reach, isRisky: false };
-  return { text: `${reach} This stage ${added ? 'may add' : 'adds'} no instance, which can pause the roll-out.`, isRisky: true };
+  // A percentage takes at least one instance of each target.
+  const reached = expected(shares) > 0 ? Math.max(1, Math.round(expected(shares))) : 0;
+  const reach = `Reaches ${about}${number(reached)} of ${count(instances.length, 'instance')}${stages.length > 1 ? ', including earlier stages' : ''}.`;
+  if (added >= 1 || (stages.length === 1 && reached > 0)) return { text: reach, isRisky: false };
+  return { text: `${reach} This stage ${added ? 'may add' : 'adds'} no instance${reached ? '' : ', which can pause the roll-out'}.`, isRisky: true };
 }

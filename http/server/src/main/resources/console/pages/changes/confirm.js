@@ -3,6 +3,7 @@ import { fill, h } from '../../lib/dom.js';
 import { toJson } from '../../lib/json.js';
 import { ask, button, loading } from '../../lib/parts.js';
 import { may } from '../../lib/permissions.js';
+import { obstaclesOf } from '../config/protection.js';
 import { changesSecret, holdsPlaceholder, holdsSecret, isWithheld, looksSecret } from '../config/sealed.js';
 import { layerAt, layersAt } from '../config/stored.js';
 import { lastPipelineWrite, pipelineSentence } from '../services/pipeline.js';
@@ -103,7 +104,7 @@ export function confirmChange({ title, app, changes, prefixes = [], revision, he
       } catch (problem) {
         // A protection or a freeze may have begun since the dry run, and the dry run of an older node reports neither.
         if (OBSTACLES[problem.type]) {
-          refusals.push(problem);
+          refusals.push(...obstaclesOf(problem));
           await check();
         }
         throw explained(problem);

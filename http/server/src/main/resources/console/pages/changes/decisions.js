@@ -6,6 +6,7 @@ import { hasRole, may, userName } from '../../lib/permissions.js';
 import { changesIn, changeTable, pathsText, stageText } from '../config/cells.js';
 import { sendProtected } from '../config/protection.js';
 import { layerAt, SHARED } from '../config/stored.js';
+import { acceptanceField, untriedInReview } from '../config/targets.js';
 import { dryRunFailure, effectTables, effectView, warningNotice } from './effect.js';
 import { estimateEffect } from './estimate.js';
 import { dryRun } from './release.js';
@@ -41,12 +42,14 @@ async function control(rollout, command) {
   const path = at(ROLLOUTS, rollout.id);
   // The values are only a reminder, so a failure to read them must not prevent an abort.
   const changes = ['Finish', 'Abort'].includes(command) && await rolledOutValues(path).catch(() => null);
+  const acceptance = acceptanceField(rollout);
   const comment = h('input', { maxlength: 1000 });
   const done = await ask({
     title: `${command} the roll-out of ${pathsText(rollout.paths)}?`, action: command, kind: command === 'Abort' ? 'danger' : 'primary', wide: Boolean(changes),
-    body: [h('p', CONSEQUENCES[command]), changes && h('div.plan', h('p.soft', command === 'Abort' ? 'These changes are reverted, so the values under “Before” apply again:' : 'These changes become final:'), changes), field('Comment', comment)],
+    body: [h('p', CONSEQUENCES[command]), changes && h('div.plan', h('p.soft', command === 'Abort' ? 'These changes are reverted, so the values under “Before” apply again:' : 'These changes become final:'), changes),
+      command === 'Continue' && acceptance.node, field('Comment', comment)],
     act: () => sendProtected((override) => write('POST', `${path}:${command.toLowerCase()}`, {
-      params: { comment: comment.value || null, ...override }, headers: { 'Parley-Author': 'console' },
+      params: { comment: comment.value || null, untried: acceptance.value(), ...override }, headers: { 'Parley-Author': 'console' },
     }), mayChange(rollout, 'manage')),
   });
   if (done) toast(`The roll-out is ${done.state}`);
@@ -89,7 +92,8 @@ async function approve({ id }) {
     body: [
       h('p', 'Requested by ', h('strong', review.author), review.comment && `: ${review.comment}`),
       h('div.plan', await previewOf(changesIn(json, 'current'))),
-      h('p', review.approvals_missing > 1 ? 'The change needs further approvals after yours. ' : 'Your approval publishes the change. ', deliveryText(review))],
+      h('p', review.approvals_missing > 1 ? 'The change needs further approvals after yours. ' : 'Your approval publishes the change. ', deliveryText(review)),
+      untriedInReview(review)],
     act: () => write('POST', `${at(REVIEWS, id)}:approve`),
   });
   if (done) toast(`Approved review ${id}`);

@@ -1,7 +1,7 @@
 // How tables of the configuration show values.
 import { fill, h } from '../../lib/dom.js';
 import { coloured } from '../../lib/editor.js';
-import { number } from '../../lib/format.js';
+import { count, number } from '../../lib/format.js';
 import { icon } from '../../lib/icons.js';
 import { parseJson, toJson } from '../../lib/json.js';
 import { button, table } from '../../lib/parts.js';
@@ -39,8 +39,10 @@ export function pathsText(paths) {
 }
 
 /** A stage of a roll-out in words, such as "50% of zone=a for 10 min". */
-export function stageText({ percent, labels, for: length }) {
-  return `${percent < 100 ? `${percent}% of ` : ''}${labels || 'all instances'} for ${length.replace(/m$/, 'min').replace(/\d+/, '$& ')}`;
+export function stageText({ instances, percent, labels, for: length }) {
+  const audience = instances ? `${count(instances, 'instance')} of each target${labels ? ` with ${labels}` : ''}`
+    : `${percent < 100 ? `${percent}% of ` : ''}${labels || 'all instances'}`;
+  return `${audience} for ${length.replace(/m$/, 'min').replace(/\d+/, '$& ')}`;
 }
 
 export const kindOf = ({ before, after }) => (after === undefined ? 'delete' : before === undefined ? 'add' : 'change');

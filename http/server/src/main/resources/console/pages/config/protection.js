@@ -4,14 +4,20 @@ import { fill, h, repeat } from '../../lib/dom.js';
 import { moment } from '../../lib/format.js';
 import { ask, field } from '../../lib/parts.js';
 
-const REFUSALS = { 'needs-review': 'This change needs a review', 'needs-rollout': 'This change needs a roll-out', frozen: 'The configuration is frozen' };
+const LACKS = { 'needs-review': 'a review', 'needs-rollout': 'a roll-out', frozen: 'the end of a freeze' };
+
+/** Everything that a refused change lacks, as [{ type, path }]. An older node reports only the first obstacle, as the problem itself. */
+export const obstaclesOf = ({ type, more }) => (LACKS[type] ? more.obstacles ?? [{ type, path: more.path }] : []);
 
 export const scopeText = ({ profile, prefix }) => (profile ? `The environment ${profile}` : prefix ? `The prefix ${prefix}` : 'The whole configuration');
 
-/** Who approved a version or a roll-out, or the emergency in which it was made. */
-export function authorization({ approved_by: approvers, review, emergency, emergency_by: declarer }) {
+/** Who approved a version or a roll-out, who accepted its untried targets, and the emergency in which it was made. */
+export function authorization({ approved_by: approvers, review, untried_accepted_by: accepters = [], emergency, emergency_by: declarer }) {
+  // Without access control, the user has no name.
+  const named = accepters.filter(Boolean).join(', ');
   return [
     review && h('div.soft', `Approved by ${approvers.join(', ')} in review ${review}`),
+    accepters.length > 0 && h('div.soft', `Untried targets accepted${named && ` by ${named}`}`),
     emergency && h('div.soft', `Emergency${declarer ? ` declared by ${declarer}` : ''}: ${emergency}`)];
 }
 
@@ -48,9 +54,10 @@ export async function sendProtected(send, mayOverride = true) {
   try {
     return await send({});
   } catch (problem) {
-    if (!REFUSALS[problem.type] || !mayOverride) throw problem;
+    const lacks = obstaclesOf(problem).map(({ type }) => LACKS[type]).filter(Boolean);
+    if (!lacks.length || !mayOverride) throw problem;
     const reason = emergencyField();
-    if (!(await ask({ title: REFUSALS[problem.type], action: 'Override', kind: 'danger', body: [h('p', problem.message), reason.node] }))) throw problem;
+    if (!(await ask({ title: `This change needs ${new Intl.ListFormat('en-GB').format(lacks)}`, action: 'Override', kind: 'danger', body: [h('p', problem.message), reason.node] }))) throw problem;
     return send({ emergency: reason.value() });
   }
 }

@@ -4,8 +4,9 @@ import { fill, h, refill, repeat } from '../../lib/dom.js';
 import { count, moment, number } from '../../lib/format.js';
 import { badge, button, empty, failure, loading, panel, table } from '../../lib/parts.js';
 import { deliveryText, reviewButtons } from '../changes/decisions.js';
-import { changesIn, changeTable, longTable } from './cells.js';
+import { changesIn, changeTable, longTable, stageText } from './cells.js';
 import { scopeText } from './protection.js';
+import { untriedInReview } from './targets.js';
 
 const REVIEWS = '/v1/config-reviews';
 const KIND = { open: 'accent', submitted: 'accent', outdated: 'warn', applied: 'good', rejected: 'bad' };
@@ -58,7 +59,8 @@ export function reviews({ place, params, signal, go }) {
         h('div.content',
           h('p.soft', 'Requested ', h('time', { datetime: review.at }, moment(review.at)), ' by ', h('strong', review.author), review.comment && `: ${review.comment}`),
           h('p', { class: `notice ${KIND[review.state]}` }, h('span', review.approved_by.length > 0 && `Approved by ${review.approved_by.join(', ')}. `, status(review))),
-          h('p', deliveryText(review)))),
+          h('p', deliveryText(review)),
+          untriedInReview(review))),
       changesOf(json));
   }
 
@@ -102,12 +104,17 @@ function reviewList(items, go) {
   ], items));
 }
 
+function rolloutRule({ staged, min_duration: least, stages }) {
+  if (!staged) return 'optional';
+  return [`required, first stage at least ${least}`, stages?.length > 0 && h('div.soft', `By default: ${stages.map(stageText).join(', then ')}`)];
+}
+
 function protectionList(items) {
   return items.length > 0 && panel('Protections', table('Protections', [
     { name: 'Scope', cell: scopeText },
     { name: 'Approvals', cell: ({ approvals }) => approvals },
     { name: 'Approvers', cell: ({ approvers }) => approvers.join(', ') || 'any writer' },
     { name: 'Exempt users', cell: ({ except }) => except.join(', ') || 'none' },
-    { name: 'Roll-out', cell: (protection) => (protection.staged ? `required, first stage at least ${protection.min_duration}` : 'optional') },
+    { name: 'Roll-out', cell: rolloutRule },
   ], items));
 }

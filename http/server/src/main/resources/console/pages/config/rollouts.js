@@ -9,6 +9,7 @@ import { rolloutButtons } from '../changes/decisions.js';
 import { publish } from '../changes/publish.js';
 import { changesIn, changeTable, pathsText, stageText } from './cells.js';
 import { authorization } from './protection.js';
+import { untriedInRollout } from './targets.js';
 
 const KIND = { running: 'accent', paused: 'warn', finished: 'good', stopped: 'bad', aborted: 'bad' };
 const STATUS_KIND = { applied: 'good', rejected: 'bad', vanished: 'warn', passing: 'good', failing: 'bad', inconclusive: 'warn' };
@@ -72,6 +73,7 @@ export function rollouts({ place, actions, params, signal, go }) {
         h('p.soft', 'Started ', h('time', { datetime: one.started_at }, moment(one.started_at)), one.author && [' by ', h('strong', one.author)], one.comment && `: ${one.comment}`),
         authorization(one),
         one.reason && h('p', { class: `notice ${KIND[one.state]}` }, one.reason),
+        untriedInRollout(one),
         stageList(one),
         one.healthy && h('p', 'Health query ', h('code', one.healthy), ' ', badge(one.health.status, STATUS_KIND[one.health.status]), one.health.reason && ` ${one.health.reason}`),
         h('p.soft', clientsText(one.clients)))];

@@ -5,6 +5,7 @@ import { parseJson } from '../../lib/json.js';
 import { badge } from '../../lib/parts.js';
 import { reviewButtons, rolloutButtons } from '../changes/decisions.js';
 import { stageList } from '../config/rollouts.js';
+import { untriedInReview, untriedInRollout } from '../config/targets.js';
 import { reviewLink, rolloutLink } from './links.js';
 import { changeLine, STATE_KIND, when } from './parts.js';
 
@@ -15,6 +16,7 @@ export function rolloutCard(service, json) {
   const { id, state, reason, clients } = rollout;
   return card(service, json, { title: `Roll-out ${id}`, href: rolloutLink(id), buttons: rolloutButtons(rollout, () => service.change(true)) },
     reason && h('p.notice', { class: STATE_KIND[state] }, h('span', h('strong', reason), state === 'stopped' && ' · The change was reverted.')),
+    ['running', 'paused'].includes(state) && untriedInRollout(rollout),
     stageList(rollout),
     h('p.soft', `Reached ${count(clients.read, 'instance')}: ${number(clients.applied)} applied, ${number(clients.rejected)} rejected, ${number(clients.silent)} silent`));
 }
@@ -23,6 +25,7 @@ export function reviewCard(service, json) {
   const review = JSON.parse(json);
   const { id, approvals_missing: missing, approver_roles: roles } = review;
   return card(service, json, { title: `Review ${id}`, href: reviewLink(id), buttons: reviewButtons(review, () => service.change(true)) },
+    untriedInReview(review),
     missing > 0 && h('p.soft', `Waiting for ${count(missing, 'approval')}${roles.length ? ` from ${roles.join(', ')}` : ''}`));
 }
 

@@ -8,6 +8,7 @@ const ROWS_PER_STEP = 100;
 const STATES = {
   rejected: ['bad', 'Could not apply the latest change'],
   behind: ['warn', 'Has not applied the latest change'],
+  unknown: ['warn', 'Its report is no longer kept, so it may run an old configuration'],
   canary: ['accent', 'Gets the values of a roll-out'],
   current: ['good', ''],
   gone: ['', ''],

@@ -124,7 +124,7 @@ function environmentBadge(layer) {
 }
 
 function instanceBar(instances) {
-  const states = ['current', 'canary', 'behind', 'rejected'].filter((state) => instances[state] > 0);
+  const states = ['current', 'canary', 'unknown', 'behind', 'rejected'].filter((state) => instances[state] > 0);
   const segments = states.map((state) => {
     const segment = h('b', { class: state });
     segment.style.flexGrow = instances[state];

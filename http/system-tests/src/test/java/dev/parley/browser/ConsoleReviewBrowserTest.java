@@ -47,6 +47,7 @@ final class ConsoleReviewBrowserTest {
         aRollbackIsRequestedAndWithdrawn();
         anotherUsersReviewIsApproved();
         anEmergencyOverridesAFreeze();
+        anUntriedTargetIsAcceptedWhenContinuing();
     }
 
     private String theAuthorAsksButCannotApprove() throws IOException {
@@ -94,12 +95,15 @@ final class ConsoleReviewBrowserTest {
     }
 
     private void anotherUsersReviewIsApproved() {
-        String id = node.output("lead", "config set application/prod/size 3 --review --stage zone=a:1h");
+        String id = node.output("lead", "config set application/prod/size 3 --review --stage 1,zone=a:1h");
         click("Show review " + id);
         click("Approve…");
         assertThat(page.getByLabel("Effect on orders (prod), table").getByRole(AriaRole.CELL))
                 .hasText(new String[] {"size", "not set", "3"});
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("This change affects 1 service: orders");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1 instance of each target with zone=a for 1 h");
+        assertThat(page.getByRole(AriaRole.DIALOG))
+                .containsText("no instance can try the change: orders/prod. The approval accepts them.");
         Chromium.assertReadable(page);
         click("Approve");
         assertThat(content()).containsText("Approved by dev. The approval started roll-out");
@@ -118,6 +122,16 @@ final class ConsoleReviewBrowserTest {
         click("Publish");
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertEquals("70", poolOf("zone=b"));
+    }
+
+    private void anUntriedTargetIsAcceptedWhenContinuing() {
+        node.output("admin", "config set reports/live/pool 1");
+        node.output("admin", "config protect --profile live --approvals 0 --staged --min-duration 1s");
+        visit("view=rollouts&rollout=" + node.output("admin", "config set reports/live/pool 2 --stage 1:1s"));
+        click("Continue…");
+        page.getByLabel("get the change untried: reports/live").check();
+        click("Continue");
+        assertThat(content()).containsText("Untried targets accepted by admin");
     }
 
     private void signIn(String user) throws IOException {
