@@ -54,10 +54,20 @@ public final class CanaryPicker {
         if (isPartial() && census.groups().stream().anyMatch(group -> missing(group) > 0)) {
             var evidence = new StageEvidence(view, rollout, census, false);
             census.groups().stream()
-                    .filter(group -> pool(group).stream()
+                    .filter(group -> group.sample().stream()
                             .map(Census.Candidate::client)
                             .collect(Collectors.toSet())
                             .containsAll(evidence.of(group.target()).holders()))
+                    .forEach(this::fill);
+        }
+        return this;
+    }
+
+    /** As {@link #refill(Census)}, at the end of a stage, when it is known which instances have failed. */
+    CanaryPicker refill(Census census, StageEvidence evidence) {
+        if (isPartial()) {
+            census.groups().stream()
+                    .filter(group -> !evidence.of(group.target()).hasFailures())
                     .forEach(this::fill);
         }
         return this;

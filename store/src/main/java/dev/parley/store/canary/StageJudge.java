@@ -3,6 +3,7 @@ package dev.parley.store.canary;
 import dev.parley.store.canary.StageDecision.Extend;
 import dev.parley.store.canary.StageDecision.Pause;
 import dev.parley.store.canary.StageDecision.Stop;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.QueryVerdict;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -152,8 +154,15 @@ public final class StageJudge {
         if (!clients.isEmpty() || census.onlyReseals() || isAcceptedWithoutInstances(rules)) {
             return Optional.empty();
         }
-        if (clients.hasStartingClient()) {
+        var picker = new CanaryPicker(view, rollout, revision + 1);
+        if (clients.hasStartingClient()
+                || census.groups().stream()
+                        .anyMatch(group -> awaitsCanary(group, evidence.of(group.target()), picker))) {
             return Optional.of(StageDecision.WAIT);
+        }
+        if (!picker.refill(census, evidence).picks().isEmpty()) {
+            long missing = clients.missingMillis(rollout.currentStage().length().toMillis());
+            return Optional.of(new Extend(Math.max(missing, Limits.STAGE_MIN.toMillis()), picker.picks()));
         }
         if (PauseCause.NO_READERS.isExcused(view, rollout)) {
             return Optional.empty();
@@ -290,10 +299,11 @@ public final class StageJudge {
         Predicate<Census.Group> getsCanaryLater = group -> !rollout.isLastStage()
                 && group.instances() > 0
                 && !evidence.of(group.target()).hasSilentClient();
+        Function<Census.Group, Optional<TargetRules.Cover>> covers = rules.covers(marks);
+        Predicate<Census.Group> getsStandInLater = rules.standIns(marks, getsCanaryLater);
         long uncovered = census.groups().stream()
                 .filter(group -> rules.isStaged(group.target()) && !isTried(group) && !getsCanaryLater.test(group))
-                .filter(group ->
-                        rules.cover(group, marks).isEmpty() && !rules.hasStandIn(group, marks, getsCanaryLater))
+                .filter(group -> covers.apply(group).isEmpty() && !getsStandInLater.test(group))
                 .count();
         return uncovered == 0 || census.onlyReseals()
                 ? Optional.empty()

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -48,9 +49,12 @@ public final class TargetRules {
                 return coversOtherPath || group.hasReaders();
             }
             return (!scope.isProfile() || target.hasProfile(scope.name()))
-                    && layers.stream().anyMatch(target::readsLayer);
+                    && target.layers().anyMatch(layers::contains);
         }
     }
+
+    /** What matters of a target that stands in for others. Hundreds of services that inherit one shared value are the same stand-in. */
+    private record StandIn(List<Long> changedValues, List<String> profiles, List<ProtectedScope> protections) {}
 
     private final MapView view;
     private final long revision;
@@ -144,20 +148,23 @@ public final class TargetRules {
 
     /** The targets that can make a protected roll-out pause: nobody can try them, or their canaries have failed. */
     public List<Target> uncovered(TargetMarks marks) {
+        Function<Census.Group, Optional<Cover>> covers = covers(marks);
         return census.groups().stream()
                 .filter(group -> group.instances() == 0
                         || marks.failed().contains(group.target().name()))
                 .filter(group -> isStaged(group.target())
                         && !marks.tried().contains(group.target().name()))
-                .filter(group -> cover(group, marks).isEmpty())
+                .filter(group -> covers.apply(group).isEmpty())
                 .map(Census.Group::target)
                 .toList();
     }
 
-    public Optional<Cover> cover(Census.Group group, TargetMarks marks) {
-        return acceptance(group.target(), marks).or(() -> Optional.of(Cover.CANARY)
-                .filter(cover -> hasStandIn(group, marks, other -> marks.tried()
-                        .contains(other.target().name()))));
+    /** Finds the cover of a target that has not been tried. */
+    public Function<Census.Group, Optional<Cover>> covers(TargetMarks marks) {
+        Predicate<Census.Group> hasStandIn =
+                standIns(marks, other -> marks.tried().contains(other.target().name()));
+        return group -> acceptance(group.target(), marks)
+                .or(() -> hasStandIn.test(group) ? Optional.of(Cover.CANARY) : Optional.empty());
     }
 
     /** A cover that needs no instance at all. */
@@ -174,37 +181,46 @@ public final class TargetRules {
                 && isStaged(target)
                 && stagedMatches(target).stream()
                         .allMatch(match -> exemptions.isNew(match.scope(), target.application())
-                                && match.layers().stream()
-                                        .filter(target::readsLayer)
+                                && target.layers()
+                                        .filter(match.layers()::contains)
                                         .noneMatch(layer -> layer.startsWith(Target.SHARED + "/")));
     }
 
-    /** @param qualifies tests whether another target has run the value, or is still going to */
-    boolean hasStandIn(Census.Group group, TargetMarks marks, Predicate<Census.Group> qualifies) {
-        Target target = group.target();
-        if (!target.hasLayers() || marks.failed().contains(target.name())) {
-            return false;
-        }
-        // A service that reads its paths directly looks like a target without instances, next to a client of the target
-        // "paths".
-        if (marks.tried().contains(Target.PATHS.name()) && mayBeReadDirectly(target)) {
-            return true;
-        }
-        return census.groups().stream()
-                .filter(other -> other.target().hasLayers() && !other.target().equals(target) && qualifies.test(other))
-                .anyMatch(other -> other.changedValues().containsAll(group.changedValues())
-                        && sharesProfiles(target, other.target()));
+    /**
+     * Tests whether another target can stand in for a given one.
+     *
+     * @param qualifies tests whether a target has run the value, or is still going to
+     */
+    Predicate<Census.Group> standIns(TargetMarks marks, Predicate<Census.Group> qualifies) {
+        Set<StandIn> standIns = census.groups().stream()
+                .filter(other -> other.target().hasLayers() && qualifies.test(other))
+                .map(other ->
+                        new StandIn(other.changedValues(), other.target().profiles(), scopes(matches(other.target()))))
+                .collect(Collectors.toSet());
+        return group -> {
+            Target target = group.target();
+            if (!target.hasLayers() || marks.failed().contains(target.name())) {
+                return false;
+            }
+            // A service that reads its paths directly looks like a target without instances.
+            if (marks.tried().contains(Target.PATHS.name()) && mayBeReadDirectly(target)) {
+                return true;
+            }
+            List<ProtectedScope> staged = scopes(stagedMatches(target));
+            return standIns.stream()
+                    .filter(other -> other.changedValues().containsAll(group.changedValues()))
+                    .anyMatch(other -> staged.isEmpty()
+                            ? other.profiles().containsAll(target.profiles())
+                            : other.protections().containsAll(staged));
+        };
     }
 
-    private boolean sharesProfiles(Target target, Target other) {
-        return isStaged(target)
-                ? matches(other).containsAll(stagedMatches(target))
-                : other.profiles().containsAll(target.profiles());
+    private static List<ProtectedScope> scopes(List<Match> matches) {
+        return matches.stream().map(Match::scope).toList();
     }
 
     private boolean mayBeReadDirectly(Target target) {
-        return changedLayers.stream()
-                        .allMatch(layer -> layer.filter(target::readsLayer).isPresent())
+        return target.layers().map(Optional::of).collect(Collectors.toSet()).containsAll(changedLayers)
                 || (isStaged(target)
                         && stagedMatches(target).stream()
                                 .noneMatch(match -> match.scope().isProfile()));

@@ -7,6 +7,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.ProfilePaths;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A group of instances that get the same merged values, and therefore need a canary of their own: an application with a list of profiles,
@@ -49,13 +50,11 @@ public record Target(String application, List<String> profiles) {
         return profile.equals(ProfilePaths.BASE) || profiles.contains(profile);
     }
 
-    /** Whether the target's values are merged from the layer with this prefix. */
-    public boolean readsLayer(String prefix) {
-        int slash = prefix.indexOf('/');
-        String owner = prefix.substring(0, slash);
-        return hasLayers()
-                && (owner.equals(application) || owner.equals(SHARED))
-                && hasProfile(prefix.substring(slash + 1, prefix.length() - 1));
+    /** The prefixes of the layers from which the target's values are merged, in no particular order. */
+    public Stream<String> layers() {
+        return Stream.concat(Stream.of(ProfilePaths.BASE), profiles.stream())
+                .filter(profile -> hasLayers())
+                .flatMap(profile -> Stream.of(SHARED + "/" + profile + "/", application + "/" + profile + "/"));
     }
 
     /** The prefix of the layer that contains the path; empty if the path is in no layer. */

@@ -37,15 +37,22 @@ public record Sighting(
     }
 
     /**
+     * @param reason for a rejection
+     * @param revision at which the node last compared the instance's version with the configuration
+     */
+    public record Report(Standing standing, String reason, long revision) {
+        public static final Report NONE = new Report(Standing.UNREPORTED, "", 0);
+    }
+
+    /**
      * @param session whether the instance has promised to keep reporting
      * @param path the path or prefix that a client without layers reads
      */
-    public record Details(
-            boolean session, ProgramScope scope, String path, boolean prefix, Standing standing, String reason) {
-        public static final Details NONE = new Details(false, ProgramScope.ALL, "", false, Standing.UNREPORTED, "");
+    public record Details(boolean session, ProgramScope scope, String path, boolean prefix, Report report) {
+        public static final Details NONE = new Details(false, ProgramScope.ALL, "", false, Report.NONE);
 
-        public Details with(Standing next, String why) {
-            return new Details(session, scope, path, prefix, next, why);
+        public Details with(Report latest) {
+            return new Details(session, scope, path, prefix, latest);
         }
 
         KeyRange range() {
@@ -66,7 +73,7 @@ public record Sighting(
     }
 
     public boolean hasGone() {
-        return absentMillis >= GONE_AFTER_MILLIS || known().standing() == Standing.LEFT;
+        return absentMillis >= GONE_AFTER_MILLIS || known().report().standing() == Standing.LEFT;
     }
 
     /** Of two sightings of one instance, which may have moved or have several bindings, the one that describes it better. */
@@ -74,6 +81,6 @@ public record Sighting(
         if (one.absentMillis() != other.absentMillis()) {
             return one.absentMillis() < other.absentMillis() ? one : other;
         }
-        return one.known().standing().compareTo(other.known().standing()) >= 0 ? one : other;
+        return one.known().report().standing().compareTo(other.known().report().standing()) >= 0 ? one : other;
     }
 }

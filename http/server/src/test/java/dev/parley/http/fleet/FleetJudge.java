@@ -94,11 +94,7 @@ final class FleetJudge {
                         change.evaluations.tailMap(change.dueAt).containsValue(false);
                     case NO_READERS ->
                         capable(change, instance -> instance.client.labels().containsAll(labels))
-                                        .isEmpty()
-                                // A labelled stage whose canaries have all left picks no replacement at its very end.
-                                || (fleet.unsettledAt >= 0
-                                        && !labels.isEmpty()
-                                        && rollout.currentStage().audience().percent() < 100);
+                                .isEmpty();
                     case UNTRIED ->
                         alteredTargets(change).stream()
                                 .anyMatch(target -> isProtected(change, target)

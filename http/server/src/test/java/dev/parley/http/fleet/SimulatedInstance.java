@@ -76,7 +76,7 @@ final class SimulatedInstance {
     }
 
     Sighting sighting() {
-        var details = new Sighting.Details(true, scope, "", false, Sighting.Standing.CURRENT, "");
+        var details = new Sighting.Details(true, scope, "", false, Sighting.Report.NONE);
         return new Sighting(client.name(), client.labels(), target.profiles(), "n1", 0, details);
     }
 

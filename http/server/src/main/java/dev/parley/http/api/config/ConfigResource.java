@@ -5,11 +5,11 @@ import dev.parley.coordination.config.ConfigProposer.AppliedBy;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
-import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.read.WaitingClients;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -64,10 +64,10 @@ public final class ConfigResource implements Resource {
     private final ConfigChanges changes;
     private final LongPoll longPoll;
     private final ConfigClients clients;
-    private final InstanceRegistry instances;
+    private final WaitingClients waiting;
 
-    public ConfigResource(ConfigChanges changes, LongPoll longPoll, ConfigClients clients, InstanceRegistry instances) {
-        this.instances = instances;
+    public ConfigResource(ConfigChanges changes, LongPoll longPoll, ConfigClients clients, WaitingClients waiting) {
+        this.waiting = waiting;
         this.changes = changes;
         this.longPoll = longPoll;
         this.clients = clients;
@@ -97,10 +97,7 @@ public final class ConfigResource implements Resource {
         }
         Supplier<Answer> answer = () -> longPoll.on(seen)
                 .await(request, level, Keyspace.CONFIG, path, wait.get(), read -> evaluate(read, path, conditions));
-        return instances
-                .visitOfPaths(request, params, KeyRange.single(path))
-                .map(visit -> visit.during(answer))
-                .orElseGet(answer);
+        return waiting.during(request, params, KeyRange.single(path), answer);
     }
 
     private static Answer evaluate(OpenRead read, Key path, Conditions conditions) {

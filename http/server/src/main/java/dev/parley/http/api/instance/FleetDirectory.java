@@ -88,7 +88,8 @@ public final class FleetDirectory {
                         .computeIfAbsent(application, absent -> new ArrayList<>())
                         .addAll(sightings));
             }
-            isComplete &= roster.map(present -> !present.truncated()).orElseGet(() -> isGivenUp(member.node()));
+            isComplete &= roster.map(present -> !present.truncated() && !present.overflowed())
+                    .orElseGet(() -> isGivenUp(member.node()));
         }
         return new LiveInstances(byApplication, isComplete);
     }

@@ -203,7 +203,7 @@ public final class InstanceRead {
                 InstancePoll report, String digest, List<Integer> layerHashes, Supplier<Answer> body) {
             List<Long> rollouts = exposure.delivered();
             Optional<VersionTag> same = known.filter(tag -> tag.names(digest, rollouts));
-            visit.admit(report.standing(same.isPresent()), report.reason());
+            visit.admit(new Sighting.Report(report.standing(same.isPresent()), report.reason(), read.revision()));
             VersionTag tag =
                     same.orElseGet(() -> VersionTag.after(known, digest, rollouts, read.revision(), layerHashes));
             return (same.isPresent() ? Answer.of(304) : body.get())
@@ -213,7 +213,7 @@ public final class InstanceRead {
 
         private Answer respondWithRollouts(String digest, Supplier<Answer> body) {
             if (snapshot.isEmpty()) {
-                visit.admit(Sighting.Standing.UNREPORTED, "");
+                visit.admit(Sighting.Report.NONE);
             }
             boolean hasSession = !instance.session().isEmpty();
             List<Long> rollouts = exposure.ids(trial -> trial.reach() != ProgramScope.Reach.NONE);

@@ -2,11 +2,13 @@ package dev.parley.http.api.instance;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.RemovalNotification;
 import dev.parley.http.api.read.ConfigClients;
+import dev.parley.http.api.read.WaitingClients;
 import dev.parley.http.fleet.ProgramScope;
 import dev.parley.http.fleet.Sighting;
 import dev.parley.http.fleet.Sighting.Details;
-import dev.parley.http.fleet.Sighting.Standing;
+import dev.parley.http.fleet.Sighting.Report;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Request;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
  * Remembers which instances read the configuration of their application from this node. The registry is kept in memory only, so a fleet that
  * waits in long polls costs the log nothing. Thread-safe.
  */
-public final class InstanceRegistry {
+public final class InstanceRegistry implements WaitingClients {
     /** Roughly what an absent instance takes besides its strings, and what each of those takes besides its characters. */
     private static final int INSTANCE_BYTES = 200;
 
@@ -46,7 +48,7 @@ public final class InstanceRegistry {
     /** About 30,000 instances. */
     private static final long CENSUS_BYTES_MAX = 14 << 20;
 
-    private static final Details WITH_SESSION = new Details(true, ProgramScope.ALL, "", false, Standing.UNREPORTED, "");
+    private static final Details WITH_SESSION = new Details(true, ProgramScope.ALL, "", false, Report.NONE);
 
     /** @param traits what the instance reads, with a standing that says nothing */
     private record Instance(List<String> applications, List<String> profiles, ConfigClient client, Details traits) {
@@ -67,7 +69,7 @@ public final class InstanceRegistry {
     }
 
     /** @param sequence of the request, because a cancelled poll may be noticed only after its successor has ended */
-    private record Absence(long sinceNanos, long sequence, Standing standing, String reason) {}
+    private record Absence(long sinceNanos, long sequence, Report report) {}
 
     /**
      * Selects one page of instances.
@@ -98,8 +100,9 @@ public final class InstanceRegistry {
      * The instances of all applications that are connected to one node, or were a moment ago.
      *
      * @param truncated whether instances were left out to limit the size
+     * @param overflowed whether more instances were between two polls than the node can remember
      */
-    record Roster(Map<String, List<Sighting>> byApplication, boolean truncated) {}
+    record Roster(Map<String, List<Sighting>> byApplication, boolean truncated, boolean overflowed) {}
 
     private final String node;
     private final LongSupplier nanos;
@@ -111,31 +114,48 @@ public final class InstanceRegistry {
             .concurrencyLevel(1)
             .maximumWeight(MemoryBudget.ABSENT_INSTANCES.bytes())
             .weigher((Instance instance, Absence absence) ->
-                    instance.heapBytes() + absence.reason().length())
+                    instance.heapBytes() + absence.report().reason().length())
+            .removalListener(this::noticeLoss)
             .build();
+
+    /** Until then, an instance that was evicted between two polls may be missing. */
+    private volatile long incompleteUntilNanos;
 
     private final AtomicLong sequences = new AtomicLong();
 
     public InstanceRegistry(String node, LongSupplier nanos) {
         this.node = node;
         this.nanos = nanos;
+        this.incompleteUntilNanos = nanos.getAsLong();
+    }
+
+    private void noticeLoss(RemovalNotification<Instance, Absence> removal) {
+        Instance instance = removal.getKey();
+        Absence absence = removal.getValue();
+        if (removal.wasEvicted()
+                && instance != null
+                && absence != null
+                && instance.traits().session()) {
+            long goneNanos = absence.sinceNanos() + TimeUnit.MILLISECONDS.toNanos(Sighting.GONE_AFTER_MILLIS);
+            if (goneNanos - incompleteUntilNanos > 0) {
+                incompleteUntilNanos = goneNanos;
+            }
+        }
     }
 
     /** One request of an instance. */
     public final class Visit {
         private final Instance instance;
         private final long sequence = sequences.incrementAndGet();
-        private volatile Standing standing = Standing.UNREPORTED;
-        private volatile String reason = "";
+        private volatile Report report = Report.NONE;
 
         private Visit(Instance instance) {
             this.instance = instance;
         }
 
         /** The request has passed the permission checks. May be called repeatedly. */
-        void admit(Standing current, String why) {
-            standing = current;
-            reason = why;
+        void admit(Report latest) {
+            report = latest;
             if (open.add(this)) {
                 absences.invalidate(instance);
             }
@@ -146,14 +166,14 @@ public final class InstanceRegistry {
                 absences.asMap()
                         .merge(
                                 instance,
-                                new Absence(nanos.getAsLong(), sequence, standing, reason),
+                                new Absence(nanos.getAsLong(), sequence, report),
                                 BinaryOperator.maxBy(Comparator.comparingLong(Absence::sequence)));
                 open.remove(this);
             }
         }
 
         /** Ends the visit with the response, or for a stream when that is closed. */
-        public Answer during(Supplier<Answer> response) {
+        private Answer during(Supplier<Answer> response) {
             boolean isStream = false;
             try {
                 Answer answer = response.get();
@@ -167,7 +187,7 @@ public final class InstanceRegistry {
         }
 
         private Sighting sighting() {
-            return InstanceRegistry.this.sighting(instance, 0, standing, reason);
+            return InstanceRegistry.this.sighting(instance, 0, report);
         }
     }
 
@@ -179,7 +199,7 @@ public final class InstanceRegistry {
             ProgramScope scope) {
         Details traits = scope.equals(ProgramScope.ALL)
                 ? (hasSession ? WITH_SESSION : Details.NONE)
-                : new Details(hasSession, scope, "", false, Standing.UNREPORTED, "");
+                : new Details(hasSession, scope, "", false, Report.NONE);
         return new Visit(new Instance(applications, profiles, client, traits));
     }
 
@@ -192,12 +212,18 @@ public final class InstanceRegistry {
                     ProgramScope.ALL,
                     range.start().utf8(),
                     range.onlyKey().isEmpty(),
-                    Standing.UNREPORTED,
-                    "");
+                    Report.NONE);
             var visit = new Visit(new Instance(List.of(Sighting.NO_APPLICATION), List.of(), client, traits));
-            visit.admit(Standing.UNREPORTED, "");
+            visit.admit(Report.NONE);
             return visit;
         });
+    }
+
+    @Override
+    public Answer during(Request request, Params params, KeyRange range, Supplier<Answer> response) {
+        return visitOfPaths(request, params, range)
+                .map(visit -> visit.during(response))
+                .orElseGet(response);
     }
 
     String node() {
@@ -218,13 +244,13 @@ public final class InstanceRegistry {
             }
             bytes += (long) instance.heapBytes() * instance.applications().size();
             if (bytes > CENSUS_BYTES_MAX) {
-                return new Roster(byApplication, true);
+                return new Roster(byApplication, true, false);
             }
             instance.applications().forEach(application -> byApplication
                     .computeIfAbsent(application, absent -> new ArrayList<>())
                     .add(entry.getValue()));
         }
-        return new Roster(byApplication, false);
+        return new Roster(byApplication, false, incompleteUntilNanos - nanos.getAsLong() > 0);
     }
 
     private Map<Instance, Sighting> snapshot(Predicate<Instance> selected) {
@@ -239,7 +265,7 @@ public final class InstanceRegistry {
         absences.asMap().forEach((instance, absence) -> {
             if (selected.test(instance)) {
                 long millis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - absence.sinceNanos());
-                sightings.put(instance, sighting(instance, millis, absence.standing(), absence.reason()));
+                sightings.put(instance, sighting(instance, millis, absence.report()));
             }
         });
         open.forEach(add); // finds the instances that have renewed their poll in the meantime
@@ -247,7 +273,7 @@ public final class InstanceRegistry {
         return sightings;
     }
 
-    private Sighting sighting(Instance instance, long absentMillis, Standing standing, String reason) {
+    private Sighting sighting(Instance instance, long absentMillis, Report report) {
         ConfigClient client = instance.client();
         return new Sighting(
                 client.name(),
@@ -255,6 +281,6 @@ public final class InstanceRegistry {
                 instance.profiles(),
                 node,
                 absentMillis,
-                instance.traits().with(standing, reason));
+                instance.traits().with(report));
     }
 }

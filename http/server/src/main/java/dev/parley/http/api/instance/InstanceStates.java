@@ -83,9 +83,9 @@ final class InstanceStates {
     Status of(Sighting sighting) {
         var client = new ConfigClient(sighting.name(), sighting.labels());
         List<Layer> layers = readableLayers(sighting.profiles());
-        Status own = sighting.known().standing() == Sighting.Standing.UNREPORTED
+        Status own = sighting.known().report().standing() == Sighting.Standing.UNREPORTED
                 ? fromAcks(client, layers)
-                : fromPoll(sighting, layers);
+                : fromPoll(sighting, client, layers);
         List<PathTrail.Passage> rollouts =
                 layers.stream().flatMap(layer -> layer.rollouts().stream()).toList();
         Optional<String> rejection = own.rejection().or(() -> rollouts.stream()
@@ -122,8 +122,8 @@ final class InstanceStates {
     }
 
     /** An instance that reports in its polls has told its node, so its state does not depend on stored reports. */
-    private Status fromPoll(Sighting sighting, List<Layer> readable) {
-        return switch (sighting.known().standing()) {
+    private Status fromPoll(Sighting sighting, ConfigClient client, List<Layer> readable) {
+        return switch (sighting.known().report().standing()) {
             case REJECTED -> {
                 boolean mayReadAll = LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
                         .map(Bytes::utf8)
@@ -132,10 +132,16 @@ final class InstanceStates {
                                 || read.view().count(Keyspace.CONFIG, KeyRange.prefix(prefix), read.revision()) == 0);
                 yield new Status(
                         State.REJECTED,
-                        Optional.of(mayReadAll ? sighting.known().reason() : "it rejected its configuration"));
+                        Optional.of(mayReadAll ? sighting.known().report().reason() : "it rejected its configuration"));
             }
             case BEHIND -> new Status(State.BEHIND, Optional.empty());
-            case CURRENT, LEFT, UNREPORTED -> new Status(State.CURRENT, Optional.empty());
+            case CURRENT, LEFT, UNREPORTED -> {
+                // The instance's node may not have got round to sending it the latest change.
+                var seen = new ClientMap(read.view(), client, ClientMap.Reader.NOBODY);
+                long compared = Math.min(sighting.known().report().revision(), read.revision());
+                boolean isBehind = readable.stream().anyMatch(layer -> hasChanged(seen, layer, compared));
+                yield new Status(isBehind ? State.BEHIND : State.CURRENT, Optional.empty());
+            }
         };
     }
 

@@ -16,6 +16,7 @@ import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.Target;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class TargetJson {
 
     public static void write(JsonWriter json, Caller caller, TargetRules rules, TargetMarks marks) {
         Set<Target> untried = Set.copyOf(rules.untried(marks));
+        Function<Census.Group, Optional<TargetRules.Cover>> covers = rules.covers(marks);
         int omitted = 0;
         json.name("targets").object().name("items").array();
         for (Census.Group group : rules.census().groups()) {
@@ -43,7 +45,7 @@ public final class TargetJson {
             boolean isTried = marks.tried().contains(target.name());
             json.name("state").text(isTried ? "tried" : untried.contains(target) ? "untried" : "pending");
             if (untried.contains(target)) {
-                rules.cover(group, marks)
+                covers.apply(group)
                         .ifPresent(cover ->
                                 writeCover(json, cover, marks.accepted().get(target.name())));
             }

@@ -2,12 +2,12 @@ package dev.parley.http.api.watch;
 
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.read.ReadableFilter;
+import dev.parley.http.api.read.WaitingClients;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -46,10 +46,10 @@ public final class WatchResource implements Resource {
     private final WatchService desk;
     private final String node;
     private final ConfigClients clients;
-    private final InstanceRegistry instances;
+    private final WaitingClients waiting;
 
-    public WatchResource(WatchService desk, String node, ConfigClients clients, InstanceRegistry instances) {
-        this.instances = instances;
+    public WatchResource(WatchService desk, String node, ConfigClients clients, WaitingClients waiting) {
+        this.waiting = waiting;
         this.desk = desk;
         this.node = node;
         this.clients = clients;
@@ -136,9 +136,7 @@ public final class WatchResource implements Resource {
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();
             Supplier<Answer> answer = () -> readable.mark(seen.answer(request, read, range, feed, wait, snapshot));
-            Optional<InstanceRegistry.Visit> visit =
-                    config ? instances.visitOfPaths(request, params, range.range()) : Optional.empty();
-            return visit.map(begun -> begun.during(answer)).orElseGet(answer);
+            return config ? waiting.during(request, params, range.range(), answer) : answer.get();
         }
     }
 

@@ -112,6 +112,7 @@ final class InstancePollTest {
 
         String running = client.version;
         server.put("/v1/config/orders/prod/pool", "2");
+        assertEquals("behind", field("/v1/config-instances/orders", "/items/0/state"), "before it has polled again");
         assertEquals("true", client.poll("healthy").header("Parley-Stable").orElseThrow());
         assertEquals("behind", field("/v1/config-instances/orders", "/items/0/state"));
         client.poll("rejected", "Parley-Running: " + running, "Parley-Reason: zu%20gro%C3%9F");
