@@ -40,6 +40,7 @@ final class AnswerParser {
     private boolean keepAlive = true;
     private String etag = "";
     private String revision = "0";
+    private boolean takesVerdicts;
 
     void reset() {
         state = State.STATUS;
@@ -141,6 +142,8 @@ final class AnswerParser {
             etag = text.substring(colon + 1).strip();
         } else if (colon == 15 && text.regionMatches(true, 0, "Parley-Revision", 0, 15)) {
             revision = text.substring(colon + 1);
+        } else if (colon == 13 && text.regionMatches(true, 0, "Parley-Stable", 0, 13)) {
+            takesVerdicts = true;
         }
     }
 
@@ -152,6 +155,11 @@ final class AnswerParser {
     /** Of the latest answer that had one. */
     long revision() {
         return Long.parseLong(revision.strip());
+    }
+
+    /** Whether a response has shown that the node reads the verdicts in polls. Nodes of version 1.0 ignore them. */
+    boolean takesVerdicts() {
+        return takesVerdicts;
     }
 
     int status() {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /** Changes the configuration that a {@link PollingFleet} follows: two layers of 50 entries and one secret, about 4 kB in a response. */
 final class FleetConfig implements AutoCloseable {
-    static final String APPLICATION = "bench-fleet";
-    static final String PROFILE = "prod";
+    private static final String APPLICATION = "bench-fleet";
+    private static final String PROFILE = "prod";
 
     private static final String LAYER = APPLICATION + "/" + PROFILE + "/";
     private static final int ENTRIES_PER_LAYER = 50;
@@ -34,6 +34,7 @@ final class FleetConfig implements AutoCloseable {
 
     private static final String SECRET_PATH = LAYER + "password";
     private static final String RELEASES = "/v1/config-releases";
+    private static final String REASON = "parley bench rejects every roll-out";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final HttpClient http;
@@ -49,6 +50,10 @@ final class FleetConfig implements AutoCloseable {
         HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         access.tls().ifPresent(client::sslContext);
         http = client.build();
+    }
+
+    static String pollPath(String client) {
+        return "/v1/config-apps/" + APPLICATION + "?as=layers&secrets=open&profiles=" + PROFILE + "&client=" + client;
     }
 
     void create(String version) throws IOException {
@@ -87,7 +92,17 @@ final class FleetConfig implements AutoCloseable {
         post("/v1/config-rollouts", rollout);
     }
 
-    CompletableFuture<?> reject(String client, long revision) {
+    CompletableFuture<?> rejectInPoll(String client, String session, String etag) {
+        send(request(pollPath(client))
+                .header("Parley-Session", session)
+                .header("Parley-Verdict", "rejected")
+                .header("Parley-Reason", REASON.replace(" ", "%20"))
+                .header("If-None-Match", etag)
+                .build());
+        return lastRequest;
+    }
+
+    CompletableFuture<?> rejectInReport(String client, long revision) {
         post(
                 "/v1/config-acks",
                 Endpoint.JSON
@@ -96,7 +111,7 @@ final class FleetConfig implements AutoCloseable {
                         .put("prefix", LAYER)
                         .put("revision", revision)
                         .put("status", "rejected")
-                        .put("reason", "parley bench rejects every roll-out"));
+                        .put("reason", REASON));
         return lastRequest;
     }
 
@@ -115,22 +130,32 @@ final class FleetConfig implements AutoCloseable {
         return body;
     }
 
-    private HttpRequest request(String path, ObjectNode body) {
+    private HttpRequest.Builder request(String path) {
         String scheme = access.tls().isPresent() ? "https://" : "http://";
         var request = HttpRequest.newBuilder(URI.create(scheme + node.getHostString() + ":" + node.getPort() + path))
-                .timeout(TIMEOUT)
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
+                .timeout(TIMEOUT);
         access.addTo(request);
-        return request.build();
+        return request;
+    }
+
+    private HttpRequest request(String path, ObjectNode body) {
+        return request(path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
+                .build();
     }
 
     private void post(String path, ObjectNode body) {
+        send(request(path, body));
+    }
+
+    private void send(HttpRequest request) {
         lastRequest = lastRequest
-                .thenCompose(previous -> http.sendAsync(request(path, body), HttpResponse.BodyHandlers.ofString()))
+                .thenCompose(previous -> http.sendAsync(request, HttpResponse.BodyHandlers.ofString()))
                 .thenAccept(response -> {
                     if (response.statusCode() / 100 != 2) {
-                        throw new CompletionException(new IOException(path + " was refused: " + response.body()));
+                        throw new CompletionException(
+                                new IOException(request.uri().getPath() + " was refused: " + response.body()));
                     }
                 });
     }

@@ -9,16 +9,17 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * A fleet on Parley's API. Each client sends the long poll of {@code parley run} under a name of its own, receives all layers of the
- * application whenever one entry changes, and polls again at once. It does not report that it has applied a change, which a real client does
- * only after its program has restarted.
+ * application whenever one entry changes, and polls again at once. Its verdict is always {@code trying}, because a real client becomes
+ * {@code healthy} only after its program has restarted.
  */
 final class PollingFleet implements Fleet {
     private static final int READ_BYTES = 64 << 10;
-    private static final int POLL_HEADERS_BYTES = 256;
+    private static final int POLL_HEADERS_BYTES = 512;
     private static final long POLL_MILLIS = 20;
 
     private final BenchPlan plan;
@@ -28,8 +29,11 @@ final class PollingFleet implements Fleet {
     private final ByteBuffer incoming = ByteBuffer.allocateDirect(READ_BYTES);
     private int clients;
 
-    /** The revision of the first client's latest read. That client is the one that rejects a roll-out. */
-    private long firstClientRevision;
+    /** The responses of the first client, which is the one that rejects a roll-out. */
+    private final AnswerParser firstClient = new AnswerParser();
+
+    /** With the session of an earlier run, the node would take this fleet for the same processes. */
+    private final String session = UUID.randomUUID().toString();
 
     /** @param unsent the request, while it waits for the end of the TLS handshake */
     private record Client(int number, Wire wire, String requestHead, AnswerParser parser, ByteBuffer unsent) {}
@@ -53,15 +57,15 @@ final class PollingFleet implements Fleet {
     public void addClient() throws IOException {
         int number = clients++;
         InetSocketAddress target = plan.targets().get(number % plan.targets().size());
-        String head = "GET /v1/config-apps/" + FleetConfig.APPLICATION + "?as=layers&secrets=open&profiles="
-                + FleetConfig.PROFILE + "&client=" + name(number) + " HTTP/1.1\r\nHost: " + target.getHostString() + ":"
-                + target.getPort() + "\r\n" + plan.access().header();
+        String head = "GET " + FleetConfig.pollPath(name(number)) + " HTTP/1.1\r\nHost: " + target.getHostString() + ":"
+                + target.getPort() + "\r\nParley-Session: " + session + "\r\nParley-Verdict: trying\r\n"
+                + plan.access().header();
         SocketChannel channel = SocketChannel.open(target);
         var client = new Client(
                 number,
                 plan.access().over(channel, target),
                 head,
-                new AnswerParser(),
+                number == 0 ? firstClient : new AnswerParser(),
                 ByteBuffer.allocate(head.length() + POLL_HEADERS_BYTES));
         channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, client);
         // Closing with a reset frees the port at once. Two fleets in a row would otherwise use up the ephemeral ports.
@@ -94,7 +98,9 @@ final class PollingFleet implements Fleet {
 
     /** Completes when the node has accepted the rejection, which stops the roll-out in the same log entry. */
     CompletableFuture<?> reject() {
-        return config.reject(name(0), firstClientRevision);
+        return firstClient.takesVerdicts()
+                ? config.rejectInPoll(name(0), session, firstClient.etag())
+                : config.rejectInReport(name(0), firstClient.revision());
     }
 
     @Override
@@ -122,9 +128,6 @@ final class PollingFleet implements Fleet {
             progress.received(client.number(), response.tail());
         } else if (response.status() != 304) {
             throw new IOException("a client got the status " + response.status() + ": " + response.tail());
-        }
-        if (client.number() == 0) {
-            firstClientRevision = response.revision();
         }
         send(client, "If-None-Match: " + response.etag() + "\r\nPrefer: wait=30\r\n");
         response.reset();
