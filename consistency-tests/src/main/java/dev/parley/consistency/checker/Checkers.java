@@ -100,7 +100,7 @@ public final class Checkers {
                 ConfigHistoryChecker::new);
         add(
                 "rollout",
-                "set, rollout, read, watch, reject, trial, history; each client sees the value for its stage",
+                "set, rollout, read, watch, reject, trial, fleets, history; each client sees the value for its stage",
                 RolloutChecker::new);
         add(
                 "backup",

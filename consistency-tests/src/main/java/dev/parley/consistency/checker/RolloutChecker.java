@@ -41,7 +41,8 @@ final class RolloutChecker implements Checker {
         return Verdict.of(
                         seen.findings,
                         Map.of("given", Json.of(seen.given.size()), "taken-back", Json.of(seen.takenBack)))
-                .and(new CanaryChecker().check(history, limits));
+                .and(new CanaryChecker().check(history, limits))
+                .and(new FleetChecker().check(history, limits));
     }
 
     private static long number(Json object, String name) {
@@ -156,7 +157,7 @@ final class RolloutChecker implements Checker {
                 case "read" -> read(operation);
                 case "watch" -> watch(operation);
                 case "reject" -> reject(operation);
-                case "history", "trial" -> {}
+                case "history", "trial", "fleets" -> {}
                 default -> {
                     if (!CHANGES.contains(operation.f())) {
                         throw operation.unknownTo("rollout");

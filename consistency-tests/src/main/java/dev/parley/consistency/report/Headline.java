@@ -36,7 +36,10 @@ final class Headline {
             case "damaged", "torn", "later" -> "A backup is damaged, or is not a consistent snapshot";
             case "stalled" -> "A connected majority of the nodes stopped accepting writes";
             case "gave-up" -> "A client lost a lock, or stopped waiting for it, although the cluster was available";
-            case "stale-report", "outsider-counted" -> "A roll-out acted on an outdated or irrelevant health report";
+            case "stale-report", "outsider-counted", "bystander-counted" ->
+                "A roll-out acted on an outdated or irrelevant health report";
+            case "bad-value-stable", "untried-target", "all-at-once" ->
+                "A value reached all instances of a service without passing a canary of that service";
             default ->
                 finding.kind().startsWith("G") || finding.kind().equals("lost-update")
                         ? "No serial order of the transactions explains what they read"

@@ -17,12 +17,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Rolls out values of a few paths to the clients of zone a, then to those of zone b, and then to everybody, while clients of both zones read,
  * watch and reject them through any node. Finds clients that see a value that no stage gave them, or not one that it did, watches with gaps and
- * repeats, and rejections that stop nothing. Clients 4 to 7 each repeat one kind of {@link CanaryTrial} instead.
+ * repeats, and rejections that stop nothing. Clients 4 to 7 each repeat one kind of {@link CanaryTrial} instead, and client 8 repeats
+ * {@link FleetTrial}s.
  */
 final class RolloutWorkload implements Workload {
     private static final int PATHS = 4;
     private static final int FIRST_TRIAL_CLIENT = 4;
     private static final List<CanaryTrial.Script> SCRIPTS = List.of(CanaryTrial.Script.values());
+    private static final int FLEET_CLIENT = FIRST_TRIAL_CLIENT + SCRIPTS.size();
     private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
     private static final String STAGES =
             ",\"stages\":[{\"labels\":\"zone=a\",\"for\":\"1s\"},{\"labels\":\"zone=b\",\"for\":\"1s\"}]}";
@@ -33,13 +35,24 @@ final class RolloutWorkload implements Workload {
     /** Where the watch of each client goes on. */
     private final Map<Integer, Long> next = new ConcurrentHashMap<>();
 
+    private volatile List<NodeClient> nodes = List.of();
+
     RolloutWorkload(String prefix) {
         this.prefix = prefix + "/rollout/";
         this.applicationPrefix = prefix + "-trial-";
     }
 
     @Override
+    public boolean prepare(List<NodeClient> all) {
+        nodes = List.copyOf(all);
+        return true;
+    }
+
+    @Override
     public Call next(int client, Random random) {
+        if (client == FLEET_CLIENT) {
+            return FleetTrial.call(applicationPrefix + values.incrementAndGet(), nodes, random);
+        }
         int script = client - FIRST_TRIAL_CLIENT;
         if (script >= 0 && script < SCRIPTS.size()) {
             return CanaryTrial.call(SCRIPTS.get(script), applicationPrefix + values.incrementAndGet());
