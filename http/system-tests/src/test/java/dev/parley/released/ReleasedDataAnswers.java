@@ -1,6 +1,7 @@
 package dev.parley.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,6 +97,9 @@ final class ReleasedDataAnswers {
             }
             JsonNode expected = exchange.path("answer").deepCopy();
             JsonNode found = answer.json();
+            if (found.path("items") instanceof ArrayNode items) {
+                items.removeIf(ReleasedDataFleet::owns);
+            }
             for (String member : exchange.path("without").asText().split(",")) {
                 remove(member, expected);
                 remove(member, found);

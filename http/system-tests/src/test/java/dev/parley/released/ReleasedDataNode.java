@@ -80,6 +80,17 @@ final class ReleasedDataNode implements AutoCloseable {
         }
     }
 
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Waits for something that this process must do, and shows its output if it does not. */
+    void awaitWhileAlive(String what, BooleanSupplier condition) {
+        if (!isInTime(() -> !process.isAlive() || condition.getAsBoolean()) || !process.isAlive()) {
+            throw new AssertionError("no " + what + ": " + printed());
+        }
+    }
+
     /** Waits for its end, which must be a good one. */
     void succeed() {
         try {

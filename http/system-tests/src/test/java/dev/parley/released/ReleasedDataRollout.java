@@ -32,21 +32,24 @@ final class ReleasedDataRollout {
     static int reportWithSession(ReleasedDataClient node, String path) {
         String[] headers = {"Parley-Client", "web-1,zone=a", "Parley-Session", "s1"};
         assertEquals(200, node.send("GET", "/v1/config?prefix=" + path, headers).status());
-        String report =
-                "{\"rollout\":" + node.get(ROLLOUTS).at("/items/0/id") + ",\"session\":\"s1\",\"status\":\"healthy\"}";
+        String report = "{\"rollout\":" + id(node, path) + ",\"session\":\"s1\",\"status\":\"healthy\"}";
         return node.sendJson("POST", "/v1/config-trials", report, headers).status();
     }
 
     static void assertFinishes(ReleasedDataClient node, String path, String value) {
         assertUnderWay(node, path, value);
+        var finished = node.send("POST", ROLLOUTS + "/" + id(node, path) + ":finish");
+        assertEquals(200, finished.status(), finished.body());
+        assertEquals(value, read(node, path, "web-2,zone=b"), "every client after the roll-out");
+    }
+
+    private static long id(ReleasedDataClient node, String path) {
         for (JsonNode rollout : node.get(ROLLOUTS).path("items")) {
             if (rollout.at("/paths/0").asText().equals(path)) {
-                var finished =
-                        node.send("POST", ROLLOUTS + "/" + rollout.path("id").asText() + ":finish");
-                assertEquals(200, finished.status(), finished.body());
+                return rollout.path("id").asLong();
             }
         }
-        assertEquals(value, read(node, path, "web-2,zone=b"), "every client after the roll-out");
+        throw new AssertionError("no roll-out of " + path);
     }
 
     private static String read(ReleasedDataClient node, String path, String client) {

@@ -149,6 +149,35 @@ final class ReleasedDataUpgradeTest {
     void aClusterIsUpgradedNodeByNodeWhileItServes() throws IOException {
         String today = ReleasedDataNode.today();
         formReleasedCluster();
+        try (var fleet = new ReleasedDataFleet(directory, clients)) {
+            boolean hasFleet = release.folder().endsWith("d2b292a0");
+            if (hasFleet) {
+                fleet.startBeforeUpgrade(released);
+            }
+            upgradeUnderLoad(today);
+            if (hasFleet) {
+                fleet.assertRolloutsEndByFormerRules();
+                fleet.assertReleasedClientsGetTodaysRules();
+            }
+        }
+        for (ReleasedDataClient client : clients) {
+            assertEquals(said, client.get(CHAT).findValuesAsText("text"), "the whole chat, in its order");
+        }
+        if (release.hasUsersAndRollouts()) {
+            ReleasedDataNode.await("trial", () -> ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT) == 200);
+            ReleasedDataRollout.assertFinishes(client(2), ROLLED_OUT, "50");
+            ReleasedDataPermissions.assertEnforceable(client(3));
+        }
+        if (release.hasTrialsAndReviews()) {
+            ReleasedDataTeams.assertReviewCompletes(client(3));
+        }
+        // The outcome does not depend on the release, so one release is enough.
+        if (release.folder().endsWith("cdb01ceb")) {
+            aVoterFromBeforeTheUpgradeCannotSplitTheCluster(today);
+        }
+    }
+
+    private void upgradeUnderLoad(String today) throws IOException {
         if (release.hasUsersAndRollouts()) {
             // The restore has ended the roll-outs of the fixture.
             ReleasedDataRollout.start(client(1), ROLLED_OUT, "50");
@@ -174,21 +203,6 @@ final class ReleasedDataUpgradeTest {
             say("upgraded");
             load.finish();
             assertEquals(List.of(), load.violations());
-        }
-        for (ReleasedDataClient client : clients) {
-            assertEquals(said, client.get(CHAT).findValuesAsText("text"), "the whole chat, in its order");
-        }
-        if (release.hasUsersAndRollouts()) {
-            ReleasedDataNode.await("trial", () -> ReleasedDataRollout.reportWithSession(client(1), ROLLED_OUT) == 200);
-            ReleasedDataRollout.assertFinishes(client(2), ROLLED_OUT, "50");
-            ReleasedDataPermissions.assertEnforceable(client(3));
-        }
-        if (release.hasTrialsAndReviews()) {
-            ReleasedDataTeams.assertReviewCompletes(client(3));
-        }
-        // The outcome does not depend on the release, so one release is enough.
-        if (release.folder().endsWith("cdb01ceb")) {
-            aVoterFromBeforeTheUpgradeCannotSplitTheCluster(today);
         }
     }
 

@@ -1,0 +1,226 @@
+package dev.parley.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Two services whose instances, {@code parley run} of version 1.0 and of today, keep running while their cluster is upgraded from 1.0.
+ * Roll-outs of {@code pool} span the upgrade, and one of {@code timeout} follows it. The profiles {@code eu} and {@code us} override
+ * {@code timeout}.
+ */
+final class ReleasedDataFleet implements AutoCloseable {
+    private static final String ROLLOUTS = "/v1/config-rollouts";
+    private static final List<String> SERVICES = List.of("tickets", "seats");
+
+    private final Path directory;
+    private final List<ReleasedDataClient> nodes;
+    private final ReleasedDataClient node;
+    private final Map<String, ReleasedDataInstance> instances = new LinkedHashMap<>();
+    private String good = "";
+    private String bad = "";
+
+    ReleasedDataFleet(Path directory, List<ReleasedDataClient> nodes) {
+        this.directory = directory;
+        this.nodes = nodes;
+        this.node = nodes.getFirst();
+    }
+
+    /** Whether an item of a list is about one of these services, which no fixture has. */
+    static boolean owns(JsonNode item) {
+        return SERVICES.contains(item.path("application").asText())
+                || SERVICES.stream().anyMatch(service -> item.path("prefix").asText().startsWith(service + "/"));
+    }
+
+    /** Leaves a good and a bad roll-out running, each with a canary of either version. */
+    void startBeforeUpgrade(String releasedBuild) throws IOException {
+        String layers = changes(1, "prod/pool", "prod/timeout", "eu/timeout", "us/timeout");
+        ReleasedDataNode.await(
+                "first release",
+                () -> node.sendJson("POST", "/v1/config-releases", "{" + layers + "}")
+                                .status()
+                        != 503);
+        for (String service : SERVICES) {
+            start(service + "-today", ReleasedDataNode.today(), service + "/prod,eu", "zone=a");
+            start(service + "-a", releasedBuild, service + "/prod", "zone=a");
+            start(service + "-b", releasedBuild, service + "/prod", "zone=b");
+        }
+        start("tickets-us", releasedBuild, "tickets/prod,us", "zone=b");
+        instances.values().forEach(instance -> instance.awaitRunning("1-1"));
+        ReleasedDataNode.await(
+                "first report of every instance",
+                () -> node.get("/v1/config-acks").findValuesAsText("client").containsAll(instances.keySet()));
+
+        // A canary that is not ready holds the stage for as long as the upgrade takes.
+        instance("tickets-a").makeUnready("2-1");
+        good = startRollout("""
+                {"changes":[{"path":"tickets/prod/pool","value":2}],"stages":[{"labels":"zone=a","for":"2s"}]}""");
+        bad = startRollout("""
+                {"changes":[{"path":"seats/prod/pool","value":2}],"stages":[{"labels":"zone=a","for":"720h"}],
+                 "stop_when":{"rejected":2}}""");
+        instance("tickets-a").awaitRunning("2-1");
+        awaitApplied(good, 1);
+        awaitApplied(bad, 2);
+    }
+
+    void assertRolloutsEndByFormerRules() throws IOException {
+        ReleasedDataNode.await(
+                "format level with targets", () -> plannedTargets().isObject());
+        for (String id : List.of(good, bad)) {
+            JsonNode rollout = rollout(id);
+            assertEquals("running", rollout.path("state").asText(), rollout::toString);
+            assertFalse(rollout.has("targets"), rollout::toString);
+        }
+
+        // Today's rules would pick this instance, whose target the stage has missed, and wait for it.
+        instance("tickets-us").makeUnready("2-1");
+        instance("tickets-a").makeReady("2-1");
+        instance("seats-a").makeUnready("2-1");
+        instance("seats-today").makeUnready("2-1");
+        assertEnds(good, "finished");
+        instance("tickets-us").makeReady("2-1");
+        assertEnds(bad, "stopped");
+
+        assertRan(List.of("1-1", "2-1"), "tickets-today", "tickets-a", "tickets-b", "tickets-us");
+        assertRan(List.of("1-1", "2-1", "1-1"), "seats-today", "seats-a");
+        assertRan(List.of("1-1"), "seats-b");
+    }
+
+    /** All instances that can try this value are of version 1.0. */
+    void assertReleasedClientsGetTodaysRules() throws IOException {
+        ReleasedDataNode.await("census of both services", () -> {
+            JsonNode targets = plannedTargets();
+            return targets.findValues("instances").stream()
+                            .filter(count -> count.asInt() == 2)
+                            .count()
+                    == SERVICES.size();
+        });
+        Map<ReleasedDataInstance, String> newValues = Map.of(
+                instance("tickets-a"), "2-2",
+                instance("tickets-b"), "2-2",
+                instance("seats-a"), "1-2",
+                instance("seats-b"), "1-2");
+        for (var entry : newValues.entrySet()) {
+            entry.getKey().makeUnready(entry.getValue());
+        }
+        Predicate<ReleasedDataInstance> hasValue =
+                instance -> instance.runs(Objects.requireNonNull(newValues.get(instance)));
+        String id = startRollout(timeoutRollout());
+
+        ReleasedDataNode.await(
+                "two canaries",
+                () -> newValues.keySet().stream().filter(hasValue).count() >= 2);
+        Set<String> canaries = Set.copyOf(rollout(id).path("reports").findValuesAsText("client"));
+        assertEquals(
+                List.of("seats", "tickets"),
+                canaries.stream().map(name -> name.split("-")[0]).sorted().toList(),
+                "the services of the canaries " + canaries);
+        List<Map.Entry<ReleasedDataInstance, String>> others = new ArrayList<>();
+        for (var entry : newValues.entrySet()) {
+            ReleasedDataInstance instance = entry.getKey();
+            assertEquals(canaries.contains(instance.name()), hasValue.test(instance), instance.name());
+            if (canaries.contains(instance.name())) {
+                instance.makeReady(entry.getValue());
+            } else {
+                others.add(entry);
+            }
+        }
+
+        // The second stage includes every client, so this crash would stop the roll-out on nodes of version 1.0.
+        awaitWhileRunning(id, rollout -> newValues.keySet().stream().allMatch(hasValue));
+        instance("tickets-us").crash();
+        for (var entry : others) {
+            entry.getKey().makeReady(entry.getValue());
+        }
+        assertEnds(id, "finished");
+        assertEquals(
+                newValues.keySet().stream().map(ReleasedDataInstance::name).collect(Collectors.toSet()),
+                Set.copyOf(rollout(id).path("reports").findValuesAsText("client")),
+                "the instances that had a say");
+        assertRan(List.of("1-1", "2-1"), "tickets-today");
+    }
+
+    private static String timeoutRollout() {
+        return "{" + changes(2, "prod/timeout")
+                + ",\"stages\":[{\"percent\":1,\"for\":\"1s\"},{\"percent\":100,\"for\":\"1s\"}]}";
+    }
+
+    private JsonNode plannedTargets() {
+        return node.sendJson("POST", ROLLOUTS + "?dry_run=true", timeoutRollout())
+                .json()
+                .path("targets");
+    }
+
+    /** Sets these entries in every service. */
+    private static String changes(int value, String... entries) {
+        return SERVICES.stream()
+                .flatMap(service -> Stream.of(entries).map(entry -> service + "/" + entry))
+                .map(path -> "{\"path\":\"" + path + "\",\"value\":" + value + "}")
+                .collect(Collectors.joining(",", "\"changes\":[", "]"));
+    }
+
+    private void start(String name, String build, String target, String label) throws IOException {
+        String endpoints =
+                nodes.stream().map(each -> "http://127.0.0.1:" + each.port()).collect(Collectors.joining(","));
+        instances.put(name, new ReleasedDataInstance(directory.resolve(name), build, endpoints, target, label));
+    }
+
+    private ReleasedDataInstance instance(String name) {
+        return Objects.requireNonNull(instances.get(name));
+    }
+
+    private String startRollout(String plan) {
+        var started = node.sendJson("POST", ROLLOUTS, plan);
+        assertTrue(started.json().has("id"), started::body);
+        return started.json().path("id").asText();
+    }
+
+    private JsonNode rollout(String id) {
+        return node.get(ROLLOUTS + "/" + id);
+    }
+
+    private void awaitApplied(String id, int clients) {
+        awaitWhileRunning(id, rollout -> rollout.at("/clients/applied").asInt() == clients);
+    }
+
+    private void awaitWhileRunning(String id, Predicate<JsonNode> condition) {
+        ReleasedDataNode.await("progress of roll-out " + id, () -> {
+            JsonNode rollout = rollout(id);
+            assertEquals("running", rollout.path("state").asText(), rollout::toString);
+            return condition.test(rollout);
+        });
+    }
+
+    private void assertEnds(String id, String state) {
+        ReleasedDataNode.await(
+                "end of roll-out " + id,
+                () -> !rollout(id).path("state").asText().equals("running"));
+        JsonNode rollout = rollout(id);
+        assertEquals(state, rollout.path("state").asText(), rollout::toString);
+    }
+
+    private void assertRan(List<String> values, String... names) {
+        for (String name : names) {
+            instance(name).awaitRunning(values.getLast());
+            assertEquals(values, instance(name).ran(), name);
+        }
+    }
+
+    @Override
+    public void close() {
+        instances.values().forEach(ReleasedDataInstance::close);
+    }
+}
