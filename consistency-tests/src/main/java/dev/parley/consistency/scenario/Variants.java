@@ -117,6 +117,14 @@ public final class Variants {
                     "a roll-out reaches clients that lack its labels",
                     listed("staged", "rollout", SHORT, 8, 100, Setups::oneNode)),
             variant(
+                    "missed-target",
+                    "the canary of one service clears a roll-out for all services",
+                    listed("unlabeled-targets", "rollout", SHORT, 9, 100, Setups::oneNode)),
+            variant(
+                    "counted-bystander",
+                    "a roll-out counts an instance whose environment overrides the value",
+                    listed("bystanders", "rollout", SHORT, 9, 100, Setups::oneNode)),
+            variant(
                     "highest-number",
                     "chat replication skips gaps below each author's highest sequence number",
                     listed("damaged-journal", "chat", SHORT, 6, 150, Setups::damagedJournal)),
