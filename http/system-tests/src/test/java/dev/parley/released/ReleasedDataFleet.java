@@ -42,7 +42,8 @@ final class ReleasedDataFleet implements AutoCloseable {
     /** Whether an item of a list is about one of these services, which no fixture has. */
     static boolean owns(JsonNode item) {
         return SERVICES.contains(item.path("application").asText())
-                || SERVICES.stream().anyMatch(service -> item.path("prefix").asText().startsWith(service + "/"));
+                || SERVICES.stream()
+                        .anyMatch(service -> item.path("prefix").asText().startsWith(service + "/"));
     }
 
     /** Leaves a good and a bad roll-out running, each with a canary of either version. */
