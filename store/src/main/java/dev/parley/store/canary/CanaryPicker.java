@@ -3,6 +3,7 @@ package dev.parley.store.canary;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Audience;
 import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.FirstDraw;
 import dev.parley.store.rollout.Pick;
 import dev.parley.store.view.Rollout;
 import java.util.List;
@@ -23,6 +24,10 @@ public final class CanaryPicker {
     private final MapView view;
     private final Rollout rollout;
     private final long revision;
+
+    /** The first stage whose lottery counts. */
+    private final int firstStage;
+
     private final SortedMap<String, Pick> changed = new TreeMap<>();
 
     /** @param revision the one at which the picks will take effect */
@@ -30,6 +35,7 @@ public final class CanaryPicker {
         this.view = view;
         this.rollout = rollout;
         this.revision = revision;
+        this.firstStage = FirstDraw.isPostponed(view, rollout.id()) ? 1 : 0;
     }
 
     /** The new picks, by client name. */
@@ -150,7 +156,7 @@ public final class CanaryPicker {
     private boolean hasValue(Census.Candidate candidate, int stages) {
         Pick pick = pickOf(candidate);
         return pick.isCanary()
-                || IntStream.range(0, stages)
+                || IntStream.range(firstStage, stages)
                         .anyMatch(stage -> candidate.matches(stage)
                                 && !pick.skips(stage)
                                 && rollout.plan()

@@ -63,6 +63,7 @@ import java.util.HexFormat;
  *   rollout-outage/ id          8 the age at the end of the last outage during the roll-out
  *   rollout-restart/ id client  a client that may have been restarted after a crash; no content
  *   rollout-verdict/ id         what its health query has returned, see {@link Rollouts#verdict}
+ *   rollout-draw/ id            8 the revision of a postponed lottery, see {@link dev.parley.store.rollout.FirstDraw}
  *   rollout-pick/ id client     how the cluster has corrected the stages for a client, see {@link dev.parley.store.rollout.Pick}
  *   rollout-part/ id part       what a roll-out, a pending proposal or a review knows about its targets, see {@link dev.parley.store.view.RolloutPart}
  *   config-archive              since when the configuration is archived, and the bounds of its surplus, see {@link ConfigArchive}
@@ -158,6 +159,7 @@ public final class SystemKeys {
     private static final Bytes ROLLOUT_OUTAGE = Bytes.utf8("rollout-outage/");
     private static final Bytes ROLLOUT_RESTART = Bytes.utf8("rollout-restart/");
     private static final Bytes ROLLOUT_VERDICT = Bytes.utf8("rollout-verdict/");
+    private static final Bytes ROLLOUT_DRAW = Bytes.utf8("rollout-draw/");
     private static final Bytes ROLLOUT_PICK = Bytes.utf8("rollout-pick/");
     private static final Bytes ROLLOUT_PART = Bytes.utf8("rollout-part/");
     private static final Bytes ROLLOUT_TALLY = Bytes.utf8("rollout-tally/");
@@ -305,6 +307,10 @@ public final class SystemKeys {
 
     public static Bytes rolloutRestart(long id, String client) {
         return appended(rolloutRestarts(id), Bytes.utf8(client));
+    }
+
+    public static Bytes rolloutDraw(long id) {
+        return numbered(ROLLOUT_DRAW, id);
     }
 
     public static Bytes rolloutPicks(long id) {

@@ -49,8 +49,14 @@ public record PathTrail(Optional<Passage> adopted, List<TakenBack> takenBack, Op
             Optional<Long> picked = Optional.of(pick.revision()).filter(since -> since > 0 && since <= revision);
             for (int stage = 0; stage < steps.size(); stage++) {
                 Step step = steps.get(stage);
-                if (!pick.skips(stage) && step.audience().includes(rollout, client)) {
-                    return Optional.of(Math.min(step.revision(), picked.orElse(Long.MAX_VALUE)));
+                if (pick.skips(stage) || !step.audience().includes(rollout, client)) {
+                    continue;
+                }
+                long since = stage == 0 && step.audience().percent() < Audience.EVERYBODY
+                        ? FirstDraw.revision(view, rollout, step.revision())
+                        : step.revision();
+                if (since <= Math.max(revision, step.revision())) {
+                    return Optional.of(Math.min(since, picked.orElse(Long.MAX_VALUE)));
                 }
             }
             return picked;

@@ -14,7 +14,9 @@ import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.WithCensus;
 import dev.parley.store.config.ProtectionCheck;
+import dev.parley.store.rollout.Audience;
 import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.FirstDraw;
 import dev.parley.store.rollout.Pick;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.view.Clearance;
@@ -96,8 +98,12 @@ final class CanaryHandler {
 
     /** Prepares the first stage, and returns the roll-out with the users who have accepted untried targets. */
     static Rollout begin(BatchContext run, Rollout rollout) {
-        if (RolloutPart.CENSUS.read(run.map(), rollout.id()).isEmpty()) {
+        Optional<Census> census = Rollouts.census(run.map(), rollout.id());
+        if (census.isEmpty()) {
             return rollout;
+        }
+        if (!census.get().isComplete() && rollout.currentStage().audience().percent() < Audience.EVERYBODY) {
+            FirstDraw.postpone(run.map(), rollout.id());
         }
         RolloutPart.CENSUS_AGE.write(run.map(), rollout.id(), out -> out.i64(ClusterClock.ageMillis(run.map())));
         if (rollout.clearance().flatMap(Clearance::emergency).isPresent()) {
@@ -178,7 +184,19 @@ final class CanaryHandler {
         RolloutPart.CENSUS_AGE.write(run.map(), id, out -> out.i64(command.age()));
         Rollout rollout = found.get();
         // At the end of a stage the judge picks, after it has seen that the stage is healthy.
-        if (rollout.state() == Rollout.State.RUNNING && !rollout.isDue(ClusterClock.ageMillis(run.map()))) {
+        if (rollout.state() != Rollout.State.RUNNING || rollout.isDue(ClusterClock.ageMillis(run.map()))) {
+            return new Outcome.Acknowledged();
+        }
+        if (census.isComplete() && rollout.begun().size() == 1 && FirstDraw.isPostponed(run.map(), id)) {
+            FirstDraw.hold(run.map(), id, run.nextRevision());
+            store(
+                    run,
+                    rollout,
+                    new CanaryPicker(run.map(), rollout, run.nextRevision())
+                            .beginStage(census)
+                            .picks());
+            RolloutHandler.announcePicks(run, rollout);
+        } else {
             addCanaries(
                     run,
                     rollout,

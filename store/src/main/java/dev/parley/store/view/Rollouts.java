@@ -343,6 +343,7 @@ public final class Rollouts {
         Stream.of(
                         SystemKeys.rolloutUnread(rollout),
                         SystemKeys.rolloutOutage(rollout),
+                        SystemKeys.rolloutDraw(rollout),
                         SystemKeys.rolloutVerdict(rollout))
                 .filter(name -> map.cell(name).isPresent())
                 .forEach(map::removeCell);

@@ -55,10 +55,14 @@ final class FleetJudge {
         return fleet.isProtected && change.concernsProduction(target);
     }
 
-    /** A first stage without labels takes an instance of each target, and leaves one out. */
-    void started(SimulatedChange change) {
+    /**
+     * A first stage without labels takes an instance of each target, and leaves one out.
+     *
+     * @param knowsAll whether the cluster has just seen every instance
+     */
+    void inFirstStage(SimulatedChange change, boolean knowsAll) {
         Rollout rollout = fleet.cluster.rollout(change.id);
-        if (fleet.unsettledAt == fleet.now
+        if (hasAnyFailure()
                 || fleet.sharesHostNames()
                 || !rollout.currentStage().audience().labels().isEmpty()) {
             return;
@@ -72,7 +76,7 @@ final class FleetJudge {
                             .since(fleet.cluster.map, instance.client, fleet.cluster.revision())
                             .isPresent())
                     .toList();
-            require(selected.isEmpty() || selected.contains(true), target.name() + " got no canary");
+            require(!knowsAll || selected.isEmpty() || selected.contains(true), target.name() + " got no canary");
             require(
                     selected.size() < 2 || selected.contains(false),
                     "all of " + target.name() + " got the value at once");

@@ -35,8 +35,8 @@ final class RandomFleet {
     final boolean isProtected;
     int now;
 
-    /** The last second at which an instance came or went, or the cluster could not see all of them. */
-    int unsettledAt = -1;
+    /** The last second at which an instance came or went. */
+    int churnedAt = -1;
 
     private final RandomGenerator random;
     private final Map<String, String> stored = new TreeMap<>();
@@ -58,6 +58,7 @@ final class RandomFleet {
         hasFaults = random.nextInt(3) > 0;
         hasCarelessOperator = random.nextBoolean();
         drawLayers();
+        secondNodeSilentUntil = hasFaults && random.nextInt(5) == 0 ? random.nextInt(5, 30) : 0;
         cluster.must(SimulatedCluster.release(stored));
         if (isProtected) {
             cluster.protect("prod");
@@ -125,11 +126,11 @@ final class RandomFleet {
         switch (random.nextInt(100)) {
             case 0, 1, 2 -> {
                 addInstance();
-                unsettledAt = now;
+                churnedAt = now;
             }
             case 3, 4, 5 -> {
                 any.ifPresent(instance -> instance.leave(cluster));
-                unsettledAt = now;
+                churnedAt = now;
             }
             case 6, 7, 8, 9, 10, 11, 12, 13 ->
                 any.filter(instance -> changes.stream().noneMatch(instance::isReachedBy))
@@ -152,7 +153,6 @@ final class RandomFleet {
 
     private LiveInstances visibleInstances() {
         boolean isComplete = now >= secondNodeSilentUntil;
-        unsettledAt = isComplete ? unsettledAt : now;
         return new LiveInstances(
                 instances.stream()
                         .filter(instance -> instance.isConnected(now) && (isComplete || !instance.isOnSecondNode))
@@ -170,10 +170,10 @@ final class RandomFleet {
         }
         if (change.id == 0) {
             if (now >= change.startsAt && frozenUntil == 0) {
-                change.id =
-                        ((Outcome.Proposed) cluster.start(change.values(), change.plan, visibleInstances())).proposal();
+                LiveInstances visible = visibleInstances();
+                change.id = ((Outcome.Proposed) cluster.start(change.values(), change.plan, visible)).proposal();
                 change.evaluations.put(now, true);
-                judge.started(change);
+                judge.inFirstStage(change, visible.isComplete());
             }
             return;
         }
@@ -181,6 +181,9 @@ final class RandomFleet {
         if (!rollout.isUnderWay()) {
             judge.ended(change, rollout);
             return;
+        }
+        if (rollout.begun().size() == 1 && churnedAt < change.startsAt - 1 && now % 5 == 0) {
+            judge.inFirstStage(change, false);
         }
         boolean isDue = rollout.isDue(cluster.age());
         boolean hasBecomeDue = isDue && (!change.wasDue || rollout.due() > Rollouts.censusAge(cluster.map, change.id));
