@@ -308,6 +308,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void theCommandLineSharesOnlyTwoPackagesWithTheClient() {
+        holds(noClasses()
+                .that()
+                .resideInAPackage(CLI + "..")
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage(CLIENT)
+                        .and(JavaClass.Predicates.resideOutsideOfPackages(
+                                "dev.parley.client.failover", "dev.parley.client.instance"))));
+    }
+
+    @Test
     void packagesAreFreeOfCycles() {
         holds(slices().matching("dev.parley.(**)").should().beFreeOfCycles());
     }

@@ -5,14 +5,12 @@ import java.util.function.Consumer;
 
 /** The configuration of one application, merged from the layers of its profiles. Get one from {@link ParleyClient#app}. */
 public final class AppClient {
-    private final Nodes nodes;
-    private final ConfigReports reports;
+    private final BindingContext bindings;
     private final String application;
     private final List<String> profiles;
 
-    AppClient(Nodes nodes, ConfigReports reports, String application, List<String> profiles) {
-        this.nodes = nodes;
-        this.reports = reports;
+    AppClient(BindingContext bindings, String application, List<String> profiles) {
+        this.bindings = bindings;
         this.application = application;
         this.profiles = profiles.isEmpty() ? List.of("default") : profiles;
     }
@@ -33,8 +31,8 @@ public final class AppClient {
      * @throws RuntimeException what {@code type} or {@code apply} threw for the first value, unless a cached value could take its place
      */
     public <T> ConfigBinding<T> bind(String path, Class<T> type, Consumer<? super T> apply) {
-        var source = new LayersSource(nodes, application, profiles, path, type);
-        return ConfigBinding.open(source, nodes.settings(), reports, type, apply);
+        var source = new LayersSource(bindings.nodes(), application, profiles, path, type);
+        return ConfigBinding.open(source, bindings, type, apply);
     }
 
     /** As {@link #bind(String, Class, Consumer)}, for a program that calls {@link ConfigBinding#get()} whenever it needs the value. */

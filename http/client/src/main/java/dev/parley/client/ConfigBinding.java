@@ -1,17 +1,20 @@
 package dev.parley.client;
 
+import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.config.BindingCache;
 import dev.parley.client.config.BoundState;
-import dev.parley.client.config.ReportLedger.Account;
-import dev.parley.client.config.ReportLedger.Verdict;
+import dev.parley.client.config.RejectionReasons;
+import dev.parley.client.failover.Failover;
+import dev.parley.client.instance.InstanceSession;
+import dev.parley.client.instance.InstanceSession.Offer;
+import dev.parley.client.instance.ReportLedger.Account;
+import dev.parley.client.instance.Version;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,74 +22,80 @@ import org.jspecify.annotations.Nullable;
 /** A part of the configuration as a record that follows its changes. Get one from {@link AppClient#bind} or {@link ParleyClient#bind}. */
 public final class ConfigBinding<T> implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ConfigBinding.class.getName());
-    private static final long RETRY_AFTER_MILLIS = 1_000;
-    private static final Duration CACHE_AFTER = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final int FAILURES_TO_REJECT = 3;
 
     private final BindingSource source;
-    private final Duration timeout;
-    private final ConfigReports reports;
+    private final RejectionReasons reasons;
     private final Account account;
     private final BindingCache cache;
     private final Class<T> type;
     private final Consumer<? super T> apply;
-    private final BindingTrials trials;
+    private final BindingRequests requests;
+    private final InstanceSession<BoundState> session;
+
+    /** Is registered only during roll-outs, so that the JVM's end counts as an orderly stop. */
+    private final Thread exitHook = new Thread(this::close, "parley-exit");
+
+    private final AtomicBoolean hasExitHook = new AtomicBoolean();
+
+    /** The thread for health checks exists only during roll-outs. */
+    private final AtomicBoolean isChecking = new AtomicBoolean();
 
     private volatile @Nullable Applied<T> applied;
     private volatile boolean closed;
     private volatile Predicate<? super T> healthCheck = value -> true;
 
-    /** Guards the remaining fields and the cache, and keeps the calls of {@link #apply} apart. */
-    private final Object updates = new Object();
+    /** The version that the callback is being given, or else the one in use. */
+    private volatile @Nullable Version inUse;
+
+    /** A version that {@link #reject} has rejected after the program had accepted it. */
+    private volatile @Nullable Version failedLate;
+
+    // The remaining fields belong to the thread that starts the binding, and then to the one that follows the changes.
 
     /** The last accepted state that was part of no roll-out. */
-    private Optional<BoundState> lastStable = Optional.empty();
+    private Optional<BoundState> lastStable;
 
-    /** The last state that came from the cluster, even if the program rejected it. Null after a start without the cluster. */
+    /** The last state that the program was offered, even if it refused it. */
     private @Nullable BoundState seen;
 
-    /** The scopes whose changes the program currently rejects. */
-    private final Set<String> rejectedScopes = new HashSet<>();
+    /** Why the program refused {@link #seen}, if it did and that state is stable. */
+    private Optional<String> standingRefusal = Optional.empty();
 
-    private String rejectionReason = "";
+    /** @param version null if the state comes from the cache */
+    private record Applied<T>(
+            T value, BoundState state, @Nullable Version version) {}
 
-    private record Applied<T>(T value, BoundState state) {}
-
-    private ConfigBinding(
-            BindingSource source,
-            ClientSettings settings,
-            ConfigReports reports,
-            Class<T> type,
-            Consumer<? super T> apply) {
+    private ConfigBinding(BindingSource source, BindingContext context, Class<T> type, Consumer<? super T> apply) {
         String subject = source.name() + " as " + type.getName();
+        ClientSettings settings = context.nodes().settings();
         this.source = source;
-        this.timeout = settings.timeout();
-        this.reports = reports;
-        this.account = reports.open(subject);
-        this.cache = new BindingCache(settings.cache(), subject);
         this.type = type;
         this.apply = apply;
-        this.trials = reports.trials(source.session(), new TrialSubject());
+        reasons = context.reasons();
+        account = context.ledger().open(subject);
+        cache = new BindingCache(settings.cache(), subject);
+        lastStable = cache.load();
+        requests = new BindingRequests(context.nodes(), source, cache, lastStable.isPresent());
+        var setup = new InstanceSession.Setup(
+                HttpClientTransport.identity(settings),
+                Failover.longPoll(settings.endpoints().size()),
+                lastStable.map(BoundState::layers).orElse(Map.of()),
+                account);
+        session = new InstanceSession<>(requests, setup, () -> {});
     }
 
     static <T> ConfigBinding<T> open(
-            BindingSource source,
-            ClientSettings settings,
-            ConfigReports reports,
-            Class<T> type,
-            Consumer<? super T> apply) {
-        var binding = new ConfigBinding<>(source, settings, reports, type, apply);
+            BindingSource source, BindingContext context, Class<T> type, Consumer<? super T> apply) {
+        var binding = new ConfigBinding<>(source, context, type, apply);
         try {
-            synchronized (binding.updates) {
-                binding.start();
-            }
+            binding.start();
         } catch (RuntimeException | Error failure) {
             binding.close();
-            reports.flush(binding.account);
             throw failure;
         }
-        Thread follower = new Thread(binding::follow, "parley-config-" + source.name());
-        follower.setDaemon(true);
-        follower.start();
+        binding.startThread("config", binding::follow);
         return binding;
     }
 
@@ -119,281 +128,235 @@ public final class ConfigBinding<T> implements AutoCloseable {
      * Rejects the values of the unfinished roll-outs that this binding has accepted. The call waits a few seconds at most for the cluster to
      * take the rejection. The program then gets the stable value back, on a thread of the binding.
      *
-     * @return false if no roll-out is under way for this binding, in which case nothing happens
+     * @return false if the binding has no value of an unfinished roll-out, in which case nothing happens
      */
     public boolean reject(String reason) {
-        return trials.reject(reports.reasons().of(new IllegalStateException(reason)));
+        return rejectLate(inUse, reasons.of(new IllegalStateException(reason)));
     }
 
     /** Ends the updates, and tells unfinished roll-outs that this is an orderly stop. The value stays. */
     @Override
     public void close() {
-        account.close();
         closed = true;
+        session.close(requests.reportTimeout());
+        account.close();
         source.close();
-        trials.close();
+        setExitHook(false);
+    }
+
+    private void setExitHook(boolean isWanted) {
+        try {
+            if (isWanted && !closed && !hasExitHook.getAndSet(true)) {
+                Runtime.getRuntime().addShutdownHook(exitHook);
+            } else if (!isWanted && hasExitHook.getAndSet(false)) {
+                Runtime.getRuntime().removeShutdownHook(exitHook);
+            }
+        } catch (IllegalStateException shuttingDown) {
+            if (isWanted) {
+                session.leave();
+            }
+        }
     }
 
     private Applied<T> applied() {
         return Objects.requireNonNull(applied);
     }
 
+    private void startThread(String purpose, Runnable task) {
+        Thread thread = new Thread(task, "parley-" + purpose + "-" + source.name());
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     private void start() {
-        Optional<BoundState> cached = cache.load();
-        lastStable = cached;
-        BoundState current;
+        session.start("parley-poll-" + source.name(), true);
         try {
-            current = source.read(cached.isPresent() ? Collections.min(List.of(CACHE_AFTER, timeout)) : timeout);
-        } catch (ParleyException failure) {
-            deleteCacheIfDenied(failure);
-            if (!failure.isUnavailable() || !fallBackTo(cached, failure.getMessage())) {
-                throw failure;
+            session.await(() -> session.hasOffer() || session.failure().isPresent(), InstanceSession.FOREVER);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new ParleyException(Outcome.NOT_APPLIED, "the thread was interrupted");
+        }
+        Optional<RuntimeException> failure = session.failure();
+        Offer<BoundState> first = session.take().orElse(null);
+        if (first == null) {
+            RuntimeException cause = failure.orElseThrow();
+            boolean isOutage = cause instanceof ParleyException known && known.isUnavailable();
+            if (!isOutage || !fallBack("starting with", String.valueOf(cause.getMessage()))) {
+                throw cause;
             }
             return;
         }
-        Optional<String> earlierRejection = trials.begin(current.rollouts());
-        if (earlierRejection.isPresent() && restoreStable(current, earlierRejection.get())) {
-            settleRejected(current, current.scopes().keySet());
-            return;
-        }
+        setExitHook(!first.version().isStable());
         try {
-            applyState(current);
+            tryOut(first);
         } catch (RuntimeException | Error refusal) {
-            reject(current, suspects(current, cached), refusal);
-            recordVerdicts(current, rejectedScopes);
-            boolean recovered = fallBackTo(
-                    cached.filter(state -> !state.fragments().equals(current.fragments())),
-                    "the current revision was rejected");
-            if (!recovered) {
+            boolean hasAlternative = lastStable
+                    .filter(cached -> !cached.fragments().equals(first.config().fragments()))
+                    .isPresent();
+            if (!hasAlternative || !fallBack("starting with", "the current revision was rejected")) {
                 throw refusal;
             }
+            seen = first.config();
         }
-        settle(current, current.scopes().keySet());
     }
 
-    /** Returns the scopes to blame for a rejection: those that changed, or all of them if no change is known. */
-    private static Set<String> suspects(BoundState rejected, Optional<BoundState> previous) {
-        return previous.map(rejected::scopesChangedSince)
-                .filter(changed -> !changed.isEmpty())
-                .orElse(rejected.scopes().keySet());
-    }
-
-    private boolean fallBackTo(Optional<BoundState> cached, @Nullable String why) {
-        if (cached.isEmpty()) {
+    /** Gives the program the last stable value. Returns false if there is none, or if the program refuses it. */
+    private boolean fallBack(String action, String why) {
+        if (lastStable.isEmpty()) {
             return false;
         }
-        String what = "the cached revision " + cached.get().revision() + " of " + source.name();
+        String what = "the cached revision " + lastStable.get().revision() + " of " + source.name();
         try {
-            applyState(cached.get());
-            LOG.log(Level.WARNING, "starting with " + what + ": " + why);
+            seen = lastStable.get();
+            applyState(lastStable.get(), null);
+            LOG.log(Level.WARNING, action + " " + what + ": " + why);
             return true;
-        } catch (RuntimeException refusal) {
-            LOG.log(
-                    Level.WARNING,
-                    "cannot use " + what + ": " + reports.reasons().of(refusal));
+        } catch (RuntimeException | Error refusal) {
+            LOG.log(Level.WARNING, "cannot use " + what + ": " + reasons.of(refusal));
             return false;
         }
     }
 
     private void follow() {
-        boolean connected = seen != null;
-        boolean denied = false;
-        while (!closed) {
-            // While no node takes reports, none can change the configuration either, so there is nothing to miss.
-            if (!reports.flush(account)) {
-                Nodes.pause(RETRY_AFTER_MILLIS, false);
-                continue;
-            }
-            synchronized (updates) {
-                // A program that has refused its configuration is not running the values of any roll-out.
-                if (rejectedScopes.isEmpty()) {
-                    trials.settle();
+        try {
+            while (!closed) {
+                if (session.isOnTrial() && !isChecking.getAndSet(true)) {
+                    startThread("health", this::checkHealth);
+                }
+                session.await(this::hasWork, InstanceSession.FOREVER);
+                Optional<Offer<BoundState>> offer = closed ? Optional.empty() : session.take();
+                if (offer.isPresent()) {
+                    update(offer.get());
+                } else if (!closed && mustRevert()) {
+                    // The cluster is unreachable, or the program has refused what it got in place of the rejected
+                    // value.
+                    failedLate = null;
+                    standingRefusal = Optional.empty();
+                    fallBack("reverting to", "the value of a roll-out was rejected");
                 }
             }
+        } catch (InterruptedException interrupted) {
+            close();
+        }
+    }
+
+    private boolean hasWork() {
+        return closed || session.hasOffer() || mustRevert() || (session.isOnTrial() && !isChecking.get());
+    }
+
+    private boolean mustRevert() {
+        Version failed = failedLate;
+        return failed != null && failed == applied().version();
+    }
+
+    private void update(Offer<BoundState> offer) {
+        setExitHook(!offer.version().isStable());
+        BoundState previous = Objects.requireNonNull(seen);
+        boolean isUpdate = source.isUpdate(previous, offer.config());
+        seen = offer.config();
+        if (!isUpdate && standingRefusal.isPresent()) {
+            // A roll-out that does not concern this binding is not to blame.
+            if (offer.version().isStable()) {
+                session.rejected(offer.version(), standingRefusal.get());
+            }
+        } else if (!isUpdate
+                && offer.config().fragments().equals(applied().state().fragments())) {
+            applied = new Applied<>(get(), applied().state(), offer.version());
+            accept(offer);
+        } else {
             try {
-                Optional<BoundState> next = connected ? source.awaitChange() : Optional.of(source.read(timeout));
-                connected = true;
-                next.ifPresent(this::offer);
-            } catch (ParleyException failure) {
-                deleteCacheIfDenied(failure);
-                if (!closed && (connected || (failure.isDenied() && !denied))) {
-                    LOG.log(Level.WARNING, "cannot watch " + source.name() + " for changes: " + failure.getMessage());
-                }
-                connected = false;
-                denied = failure.isDenied();
-                Nodes.pause(closed ? 0 : RETRY_AFTER_MILLIS, false);
-            }
-        }
-        reports.flush(account);
-    }
-
-    private void offer(BoundState next) {
-        synchronized (updates) {
-            Optional<String> earlierRejection = trials.begin(next.rollouts());
-            if (closed) {
-                return;
-            }
-            if (earlierRejection.isEmpty()) {
-                update(next);
-            } else if (restoreStable(next, earlierRejection.get())) {
-                settleRejected(next, next.scopes().keySet());
-            }
-        }
-    }
-
-    /**
-     * Gives the program the stable value in place of a state that contains a rejected roll-out.
-     *
-     * @return false if the stable value is unknown or the program refuses it
-     */
-    private boolean restoreStable(BoundState rejected, String reason) {
-        try {
-            BoundState stable = readStable();
-            if (applied == null || !applied().state().fragments().equals(stable.fragments())) {
-                LOG.log(Level.WARNING, "using the stable value of " + source.name() + ": " + reason);
-                applyState(stable);
-            } else {
-                applied = new Applied<>(applied().value(), stable);
-            }
-            if (rejectedScopes.isEmpty()) {
-                rejectedScopes.addAll(rejected.scopesChangedSince(stable));
-            }
-            rejectionReason = reason;
-            return true;
-        } catch (RuntimeException | Error failure) {
-            LOG.log(
-                    Level.WARNING,
-                    "cannot restore the stable value of " + source.name() + ": "
-                            + reports.reasons().of(failure));
-            return false;
-        }
-    }
-
-    private BoundState readStable() {
-        try {
-            return source.readStable(Collections.min(List.of(CACHE_AFTER, timeout)));
-        } catch (ParleyException failure) {
-            return lastStable.orElseThrow(() -> failure);
-        }
-    }
-
-    private void update(BoundState next) {
-        BoundState previous = seen == null ? applied().state() : seen;
-        Set<String> toReport = new HashSet<>(next.scopesChangedSince(previous));
-        if (seen == null) {
-            toReport.addAll(next.scopes().keySet());
-        }
-        // A rejected value gets another chance when its roll-out ends, even if the next one brings it back at once.
-        boolean isRetry = !rejectedScopes.isEmpty() && !next.rollouts().containsAll(previous.rollouts());
-        if (isRetry
-                && !source.isUpdate(previous, next)
-                && next.fragments().equals(applied().state().fragments())) {
-            toReport.addAll(rejectedScopes);
-            rejectedScopes.clear();
-        } else if (isRetry || source.isUpdate(previous, next)) {
-            try {
-                applyState(next);
-                toReport.addAll(rejectedScopes);
-                rejectedScopes.clear();
+                tryOut(offer);
             } catch (RuntimeException | Error refusal) {
-                Set<String> suspects = suspects(next, Optional.of(previous));
-                reject(next, suspects, refusal);
-                toReport.addAll(suspects);
+                // It has been reported, and the previous value stays in use.
             }
         }
-        settle(next, toReport);
     }
 
-    /** Gives a state to the program. Throws whatever the type or the program throws to refuse it. */
-    private void applyState(BoundState state) {
-        reports.reasons().protect(state.secrets());
+    /** Gives the program an offer, and reports the result. Throws whatever the type or the program throws to refuse it. */
+    private void tryOut(Offer<BoundState> offer) {
+        Version former = inUse;
+        seen = offer.config();
+        standingRefusal = Optional.empty();
+        try {
+            inUse = offer.version();
+            applyState(offer.config(), offer.version());
+        } catch (RuntimeException | Error refusal) {
+            inUse = former;
+            String reason = reasons.of(refusal);
+            String message = "rejected revision " + offer.config().revision() + " of " + source.name() + ": " + reason;
+            LOG.log(Level.WARNING, message, reasons.hasNoSecrets() ? refusal : null);
+            standingRefusal = Optional.of(reason).filter(any -> offer.version().isStable());
+            session.rejected(offer.version(), reason);
+            throw refusal;
+        }
+        accept(offer);
+    }
+
+    private void applyState(BoundState state, @Nullable Version version) {
+        reasons.protect(state.secrets());
         T value = source.binder().bind(state.fragments(), type);
         apply.accept(value);
-        applied = new Applied<>(value, state);
-    }
-
-    private void reject(BoundState state, Set<String> scopes, Throwable refusal) {
-        rejectedScopes.addAll(scopes);
-        rejectionReason = reports.reasons().of(refusal);
-        String message = "rejected revision " + state.revision() + " of " + source.name() + ": " + rejectionReason;
-        LOG.log(Level.WARNING, message, reports.reasons().hasNoSecrets() ? refusal : null);
+        applied = new Applied<>(value, state, version);
+        inUse = version;
     }
 
     /** Caches before it reports, so that a program restarts with at least the revision that the cluster shows as applied. */
-    private void settle(BoundState state, Set<String> toReport) {
-        // An unchanged value is cached with the newer versions of its layers, so that a later start blames only later
-        // changes.
-        cacheIfStable(
-                state.fragments().equals(applied().state().fragments())
-                        ? state
-                        : applied().state());
-        recordVerdicts(state, toReport);
-        seen = state;
-    }
-
-    /** Rejecting a scope rejects every roll-out in it, so the scopes are not reported while an innocent roll-out is under way. */
-    private void settleRejected(BoundState state, Set<String> toReport) {
-        settle(state, trials.rejectsAll() ? toReport : Set.of());
-    }
-
-    /** A value that is still being rolled out may yet fail, so a restart must not fall back to it. */
-    private void cacheIfStable(BoundState state) {
-        if (state.rollouts().isEmpty()) {
-            lastStable = Optional.of(state);
-            cache.store(state);
+    private void accept(Offer<BoundState> offer) {
+        inUse = offer.version();
+        // A value that is still being rolled out may yet fail, so a restart must not fall back to it.
+        if (offer.version().isStable()) {
+            lastStable = Optional.of(offer.config());
+            cache.store(offer.config());
         }
+        session.accepted(offer.version());
     }
 
-    private void recordVerdicts(BoundState state, Set<String> scopes) {
-        for (String scope : scopes) {
-            Optional<String> rejection =
-                    rejectedScopes.contains(scope) ? Optional.of(rejectionReason) : Optional.empty();
-            account.record(scope, new Verdict(state.revision(), state.scopes().getOrDefault(scope, ""), rejection));
+    private boolean rejectLate(@Nullable Version version, String reason) {
+        if (version == null || version.isStable() || closed) {
+            return false;
         }
+        LOG.log(Level.WARNING, "rejected the value of a roll-out for " + source.name() + ": " + reason);
+        session.rejected(version, reason);
+        try {
+            session.await(() -> closed || session.undelivered().isEmpty(), requests.reportTimeout());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        failedLate = version;
+        session.changed();
+        return true;
     }
 
-    /** A program whose access was revoked must not get its old configuration back by starting during an outage. */
-    private void deleteCacheIfDenied(ParleyException failure) {
-        if (failure.isDenied()) {
-            synchronized (updates) {
-                cache.delete();
-            }
-        }
-    }
-
-    private final class TrialSubject implements BindingTrials.Subject {
-        @Override
-        public Optional<String> checkHealth() {
-            try {
-                return healthCheck.test(get()) ? Optional.empty() : Optional.of("the health check failed");
-            } catch (RuntimeException | Error failure) {
-                return Optional.of(reports.reasons().of(failure));
-            }
-        }
-
-        @Override
-        public void rejected(long rollout, String reason) {
-            synchronized (updates) {
-                BoundState current = seen;
-                if (closed || current == null || !applied().state().rollouts().contains(rollout)) {
-                    return;
+    private void checkHealth() {
+        try {
+            int failures = 0;
+            while (session.isOnTrial()) {
+                Applied<T> checked = applied();
+                Optional<String> failure = healthFailure(checked.value());
+                // A check may fail while the callback is putting the next value into use.
+                failures = failure.isPresent() && checked.version() == inUse ? failures + 1 : 0;
+                if (checked.version() != null) {
+                    session.checked(checked.version(), failure.isEmpty());
                 }
-                if (current.rollouts().contains(rollout) && restoreStable(current, reason)) {
-                    settleRejected(current, rejectedScopes);
+                if (failures == FAILURES_TO_REJECT) {
+                    failures = 0;
+                    rejectLate(checked.version(), failure.orElseThrow());
                 }
+                boolean isFailing = failures > 0;
+                session.await(() -> !session.isOnTrial() || (session.needsCheck() && !isFailing), CHECK_INTERVAL);
             }
-            reports.flush(account);
+        } catch (InterruptedException interrupted) {
+            close();
         }
+        isChecking.set(false);
+        session.changed();
+    }
 
-        /** A watch has no event for the end of a roll-out whose value the client has already. */
-        @Override
-        public void finished(long rollout) {
-            synchronized (updates) {
-                if (!closed && applied != null && applied().state().rollouts().contains(rollout)) {
-                    applied = new Applied<>(get(), applied().state().withoutRollout(rollout));
-                    cacheIfStable(applied().state());
-                }
-            }
+    private Optional<String> healthFailure(T value) {
+        try {
+            return healthCheck.test(value) ? Optional.empty() : Optional.of("the health check failed");
+        } catch (RuntimeException | Error failure) {
+            return Optional.of(reasons.of(failure));
         }
     }
 }

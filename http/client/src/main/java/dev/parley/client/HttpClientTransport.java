@@ -44,7 +44,7 @@ final class HttpClientTransport implements NodeTransport {
         HttpRequest.Builder builder =
                 HttpRequest.newBuilder(URI.create(node + request.target())).method(request.method(), gate);
         request.headers().forEach(builder::setHeader);
-        builder.setHeader("Parley-Client", identity());
+        builder.setHeader("Parley-Client", identity(settings));
         settings.files().access().ifPresent(file -> builder.setHeader("Authorization", authorization(file)));
         return new PooledExchange(node, builder.build(), gate);
     }
@@ -113,7 +113,7 @@ final class HttpClientTransport implements NodeTransport {
     }
 
     /** {@code web-17,version=3,zone=a} */
-    private String identity() {
+    static String identity(ClientSettings settings) {
         return settings.name()
                 + settings.labels().entrySet().stream()
                         .map(label -> "," + label.getKey() + "=" + label.getValue())

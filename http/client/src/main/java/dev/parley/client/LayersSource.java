@@ -7,20 +7,16 @@ import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.config.BoundState;
 import dev.parley.client.failover.ClientRequest;
-import dev.parley.client.failover.Failover;
+import dev.parley.client.instance.PollReply;
+import dev.parley.client.instance.PollRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Follows one name in the layers of an application with a long poll.
@@ -31,19 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class LayersSource implements BindingSource {
     private static final String SEALED = "parley-sealed:";
 
-    /** Prevents a busy loop behind a proxy that answers a long poll at once. */
-    private static final long POLL_PAUSE_MILLIS = 100;
-
     private final Nodes nodes;
     private final String name;
     private final String target;
     private final String path;
     private final Class<?> type;
-    private final String session = UUID.randomUUID().toString();
-
-    private String etag = "";
-    private @Nullable Thread poller;
-    private boolean closed;
 
     LayersSource(Nodes nodes, String application, List<String> profiles, String path, Class<?> type) {
         String joined = String.join(",", profiles);
@@ -66,54 +54,30 @@ final class LayersSource implements BindingSource {
     }
 
     @Override
-    public BoundState read(Duration timeout) {
-        return state(nodes.send(layers(), Duration.ZERO, timeout), timeout);
-    }
-
-    @Override
-    public Optional<BoundState> awaitChange() {
-        if (!beginPoll()) {
-            return Optional.empty();
+    public PollReply<BoundState> poll(PollRequest request, Duration timeout) {
+        ClientRequest poll = request.to(target + "&as=layers");
+        String uses = DottedNames.nameOf(path);
+        if (!uses.isEmpty()) {
+            poll = poll.with("Parley-Uses", ClientRequest.encode(uses));
         }
-        try {
-            Duration timeout = nodes.settings().timeout();
-            Duration wait = Failover.longPoll(nodes.settings().endpoints().size());
-            ClientRequest poll = layers().with("If-None-Match", etag).with("Prefer", "wait=" + wait.toSeconds());
-            while (true) {
-                NodeReply reply = nodes.send(poll, wait, wait.plus(timeout));
-                if (reply.status() != 304) {
-                    return Optional.of(state(reply, timeout));
-                }
-                Nodes.pause(POLL_PAUSE_MILLIS, false);
-            }
-        } finally {
-            endPoll();
+        NodeReply response = nodes.send(poll, request.hold(), request.hold().plus(timeout), request::forRetry);
+        PollReply<BoundState> reply = PollReply.of(response.headers());
+        if (response.status() == 304 || request.ignoresValues()) {
+            return reply;
         }
-    }
-
-    @Override
-    public String session() {
-        return session;
+        ClientRequest sameValues = ClientRequest.get(target);
+        return reply.with(state(
+                response, reply.isLegacy() ? sameValues : sameValues.with("Parley-Snapshot", reply.etag()), timeout));
     }
 
     @Override
     public BoundState readStable(Duration timeout) {
-        String anonymous = target + "&client=";
-        return state(
-                anonymous, nodes.send(ClientRequest.get(anonymous + "&as=layers"), Duration.ZERO, timeout), timeout);
+        ClientRequest anonymous = ClientRequest.get(target + "&client=");
+        return state(nodes.send(anonymous.withParameter("as=layers"), Duration.ZERO, timeout), anonymous, timeout);
     }
 
-    private ClientRequest layers() {
-        return ClientRequest.get(target + "&as=layers").with("Parley-Session", session);
-    }
-
-    private BoundState state(NodeReply reply, Duration timeout) {
-        BoundState state = state(target, reply, timeout);
-        etag = reply.headers().firstValue("ETag").orElse("");
-        return state;
-    }
-
-    private BoundState state(String from, NodeReply reply, Duration timeout) {
+    /** @param sameValues reads what the reply has, once it is given a form and the revision */
+    private BoundState state(NodeReply reply, ClientRequest sameValues, Duration timeout) {
         JsonNode layers = reply.json();
         long revision = layers.path("revision").asLong();
         Map<String, String> versions = new HashMap<>();
@@ -122,7 +86,7 @@ final class LayersSource implements BindingSource {
         }
         var overridden = new OverriddenValues(layers.path("layers"), path, type);
         // With a revision and the client's header, the tree keeps a value beside a section of the same name.
-        ClientRequest merged = ClientRequest.get(from + "&as=tree&revision=" + revision);
+        ClientRequest merged = sameValues.withParameter("as=tree&revision=" + revision);
         List<JsonNode> fragments = select(merged, overridden, timeout);
         Set<String> secrets = new HashSet<>();
         List<String> unopened = texts(fragments);
@@ -136,16 +100,7 @@ final class LayersSource implements BindingSource {
                 }
             }
         }
-        return new BoundState(revision, fragments, versions, secrets, rollouts(reply));
-    }
-
-    private static Set<Long> rollouts(NodeReply reply) {
-        return reply.headers().allValues("Parley-Rollouts").stream()
-                .flatMap(line -> Stream.of(line.split(",")))
-                .map(String::strip)
-                .filter(id -> id.matches("[0-9]{1,18}"))
-                .map(Long::valueOf)
-                .collect(Collectors.toSet());
+        return new BoundState(revision, fragments, versions, secrets);
     }
 
     private List<JsonNode> select(ClientRequest request, OverriddenValues overridden, Duration timeout) {
@@ -175,26 +130,5 @@ final class LayersSource implements BindingSource {
     @Override
     public boolean isUpdate(BoundState previous, BoundState next) {
         return !next.fragments().equals(previous.fragments());
-    }
-
-    private synchronized boolean beginPoll() {
-        poller = closed ? null : Thread.currentThread();
-        return !closed;
-    }
-
-    private synchronized void endPoll() {
-        poller = null;
-        if (closed) {
-            Thread.interrupted(); // clears the interrupt of close()
-        }
-    }
-
-    /** Interrupts the binding's thread only while it polls, never while it runs the program's code. */
-    @Override
-    public synchronized void close() {
-        closed = true;
-        if (poller != null) {
-            poller.interrupt();
-        }
     }
 }

@@ -10,6 +10,7 @@ import dev.parley.client.failover.RequestTimeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Applies the client's settings to {@link Failover}, and turns its failures into {@link ParleyException}. */
 final class Nodes {
@@ -45,8 +46,12 @@ final class Nodes {
      * @param longest all of it
      */
     NodeReply send(ClientRequest request, Duration wait, Duration longest) {
+        return send(request, wait, longest, UnaryOperator.identity());
+    }
+
+    NodeReply send(ClientRequest request, Duration wait, Duration longest, UnaryOperator<ClientRequest> forRetry) {
         RequestTimeouts timeouts = RequestTimeouts.within(longest.minus(wait)).holding(wait);
-        NodeResponse response = call(() -> failover.send(request.withNodeTimeout(timeouts), timeouts));
+        NodeResponse response = call(() -> failover.send(request.withNodeTimeout(timeouts), timeouts, forRetry));
         return new NodeReply(response.status(), response.headers(), response.body());
     }
 
@@ -59,14 +64,6 @@ final class Nodes {
             return operation.get();
         } catch (RequestFailure failure) {
             throw ParleyException.of(failure);
-        }
-    }
-
-    static void pause(long millis, boolean doubt) {
-        try {
-            Failover.pause(millis, doubt);
-        } catch (RequestFailure interrupted) {
-            throw ParleyException.of(interrupted);
         }
     }
 }

@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 public final class ParleyClient {
     private final Nodes nodes;
     private final KeyClient keys;
-    private final ConfigReports reports;
+    private final BindingContext bindings;
 
     private ParleyClient(Nodes nodes) {
         this.nodes = nodes;
         this.keys = new KeyClient(nodes, "");
-        this.reports = new ConfigReports(nodes);
+        this.bindings = new BindingContext(nodes);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class ParleyClient {
      * @param profiles up to eight, of which later ones win; {@code default} if there is none
      */
     public AppClient app(String application, String... profiles) {
-        return new AppClient(nodes, reports, application, List.of(profiles));
+        return new AppClient(bindings, application, List.of(profiles));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class ParleyClient {
      *     ClientSettings#withCache cached} value could take its place
      */
     public <T> ConfigBinding<T> bind(String path, Class<T> type, Consumer<? super T> apply) {
-        return ConfigBinding.open(new PathSource(nodes, path), nodes.settings(), reports, type, apply);
+        return ConfigBinding.open(new PathSource(nodes, path), bindings, type, apply);
     }
 
     /** As {@link #bind(String, Class, Consumer)}, for a program that looks at {@link ConfigBinding#get()} whenever it needs the value. */

@@ -51,6 +51,11 @@ public final class ParleyException extends RuntimeException {
         return status == 503;
     }
 
+    /** Whether a node refused the request for a reason that neither time nor a renewed token removes. */
+    boolean isRefusal() {
+        return status >= 400 && status < 500 && status != 401 && status != 429;
+    }
+
     boolean isDenied() {
         return status == 401 || status == 403;
     }

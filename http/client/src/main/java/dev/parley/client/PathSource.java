@@ -2,11 +2,14 @@ package dev.parley.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.config.BoundState;
 import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.RequestTimeouts;
+import dev.parley.client.instance.PollReply;
+import dev.parley.client.instance.PollRequest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -15,16 +18,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Follows one path, or all paths below a prefix, with a watch. The revision of a state is the one that last changed its values. */
 final class PathSource implements BindingSource {
     private final Nodes nodes;
     private final String path;
-    private final String session = UUID.randomUUID().toString();
 
     private SortedMap<String, JsonNode> values = new TreeMap<>();
     private long revision;
+
+    /** Counts the states that were returned, and serves as their ETag. */
+    private long states;
+
+    /** The read of the watch's next change, which outlasts a poll that ends or is cancelled. */
+    private @Nullable FutureTask<Optional<JsonNode>> nextChange;
+
+    /** Whether the watch continues from the last state that was returned. */
+    private boolean isFollowing;
+
     private volatile Optional<ChangeFeed> feed = Optional.empty();
     private volatile boolean closed;
 
@@ -44,21 +60,33 @@ final class PathSource implements BindingSource {
         return ValueBinder.PASSING_NULL;
     }
 
+    /** Makes the watch behave like a long poll. */
     @Override
-    public BoundState read(Duration timeout) {
-        return state(rolloutsAt(openWatch(selector(), timeout), timeout));
+    public PollReply<BoundState> poll(PollRequest request, Duration timeout) {
+        PollReply<BoundState> unchanged = PollReply.legacy(request.etag(), Set.of());
+        if (request.ignoresValues()) {
+            return unchanged;
+        }
+        if (!isFollowing || !request.etag().equals(Long.toString(states))) {
+            return reply(openWatch(selector(), timeout), timeout);
+        }
+        return awaitChange(request.hold())
+                .map(change -> reply(
+                        change.has("compacted_revision") ? openWatch(selector(), timeout) : apply(change), timeout))
+                .orElse(unchanged);
     }
 
-    @Override
-    public String session() {
-        return session;
+    private PollReply<BoundState> reply(long storeRevision, Duration timeout) {
+        Set<Long> rollouts = rolloutsAt(storeRevision, timeout);
+        isFollowing = true;
+        return PollReply.<BoundState>legacy(Long.toString(++states), rollouts).with(state());
     }
 
     @Override
     public BoundState readStable(Duration timeout) {
         try (var anonymous = new PathSource(nodes, path)) {
             anonymous.openWatch(selector() + "&client=", timeout);
-            return anonymous.state(Set.of());
+            return anonymous.state();
         }
     }
 
@@ -78,7 +106,9 @@ final class PathSource implements BindingSource {
                     .forEach(id -> rollouts.add(id.asLong()));
         } catch (ParleyException failure) {
             // Older nodes lack the route, and a proxy may not pass it on. The binding then reports only once.
-            if (failure.isUnavailable() || failure.type().equals("compacted")) {
+            if (failure.isUnavailable()
+                    || Thread.currentThread().isInterrupted()
+                    || failure.type().equals("compacted")) {
                 throw failure;
             }
         }
@@ -87,6 +117,8 @@ final class PathSource implements BindingSource {
 
     /** Reads the current values, and returns the store's revision at which they were read. */
     private long openWatch(String query, Duration timeout) {
+        isFollowing = false;
+        nextChange = null;
         feed.ifPresent(ChangeFeed::close);
         String target = "/v1/config-watch?" + query;
         ChangeFeed opened = new ChangeFeed(nodes.failover(), target);
@@ -108,14 +140,34 @@ final class PathSource implements BindingSource {
         return opened.revision();
     }
 
-    @Override
-    public Optional<BoundState> awaitChange() {
-        return nodes.nextChange(feed.orElseThrow())
-                .map(change ->
-                        change.has("compacted_revision") ? read(nodes.settings().timeout()) : after(change));
+    private Optional<JsonNode> awaitChange(Duration hold) {
+        FutureTask<Optional<JsonNode>> read = nextChange;
+        if (read == null) {
+            ChangeFeed open = feed.orElseThrow();
+            read = new FutureTask<>(() -> nodes.nextChange(open));
+            nextChange = read;
+            Thread reader = new Thread(read, "parley-watch-" + path);
+            reader.setDaemon(true);
+            reader.start();
+        }
+        try {
+            Optional<JsonNode> change = read.get(hold.toNanos(), TimeUnit.NANOSECONDS);
+            nextChange = null;
+            isFollowing = false;
+            return change;
+        } catch (TimeoutException quiet) {
+            return Optional.empty();
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new ParleyException(Outcome.NOT_APPLIED, "the thread was interrupted");
+        } catch (ExecutionException failed) {
+            isFollowing = false;
+            throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
+        }
     }
 
-    private BoundState after(JsonNode change) {
+    /** @return the revision of the change */
+    private long apply(JsonNode change) {
         revision = change.path("revision").asLong();
         for (JsonNode event : change.path("events")) {
             if (event.path("type").asText().equals("delete")) {
@@ -124,7 +176,7 @@ final class PathSource implements BindingSource {
                 values.put(event.path("path").asText(), event.path("value"));
             }
         }
-        return state(rolloutsAt(revision, nodes.settings().timeout()));
+        return revision;
     }
 
     /** Every write counts, even one that repeats the value. */
@@ -133,9 +185,9 @@ final class PathSource implements BindingSource {
         return next.revision() > previous.revision() || !next.fragments().equals(previous.fragments());
     }
 
-    private BoundState state(Set<Long> rollouts) {
+    private BoundState state() {
         List<JsonNode> fragments = isPrefix() && !values.isEmpty() ? List.of(tree()) : List.copyOf(values.values());
-        return new BoundState(revision, fragments, Map.of(path, Long.toString(revision)), Set.of(), rollouts);
+        return new BoundState(revision, fragments, Map.of(path, Long.toString(revision)), Set.of());
     }
 
     private JsonNode tree() {

@@ -28,7 +28,7 @@ public final class DottedNames {
         return fragments;
     }
 
-    static String nameOf(String path) {
+    public static String nameOf(String path) {
         return path.replaceFirst("/$", "").replace('/', '.');
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file that holds the last state which one binding applied. A cache that cannot be read or written causes a warning and no failure,
- * because the program can run without it. One thread at a time may use an instance.
+ * because the program can run without it. Thread-safe.
  */
 public final class BindingCache {
     private static final System.Logger LOG = System.getLogger(BindingCache.class.getName());
@@ -38,6 +38,8 @@ public final class BindingCache {
 
     private final String subject;
     private @Nullable BoundState written;
+    private @Nullable BoundState newest;
+    private boolean isSuspended;
 
     /** @param subject identifies the binding across restarts of the program */
     public BindingCache(Optional<Path> directory, String subject) {
@@ -67,8 +69,9 @@ public final class BindingCache {
     }
 
     /** Replaces the file atomically, so that a crash leaves either the old state or the new one. */
-    public void store(BoundState state) {
-        if (file == null || state.equals(written)) {
+    public synchronized void store(BoundState state) {
+        newest = state;
+        if (file == null || isSuspended || state.equals(written)) {
             return;
         }
         try {
@@ -79,7 +82,17 @@ public final class BindingCache {
         }
     }
 
-    public void delete() {
+    /** Writes the file again after {@link #suspend}. */
+    public synchronized void resume() {
+        isSuspended = false;
+        if (newest != null) {
+            store(newest);
+        }
+    }
+
+    /** Deletes the file, and writes none until {@link #resume}. */
+    public synchronized void suspend() {
+        isSuspended = true;
         written = null;
         try {
             if (file != null) {
@@ -124,7 +137,7 @@ public final class BindingCache {
                 .put("binding", subject)
                 .put("revision", state.revision());
         json.putArray("fragments").addAll(state.fragments());
-        state.scopes().forEach(json.putObject("scopes")::put);
+        state.layers().forEach(json.putObject("scopes")::put);
         state.secrets().forEach(json.putArray("secrets")::add);
         return json;
     }

@@ -55,6 +55,12 @@ public record ClientRequest(String method, String target, Map<String, String> he
         return new ClientRequest(method, target, more, body, effect);
     }
 
+    public ClientRequest without(String header) {
+        Map<String, String> fewer = new TreeMap<>(headers);
+        fewer.remove(header);
+        return new ClientRequest(method, target, fewer, body, effect);
+    }
+
     /** @param parameter encoded */
     public ClientRequest withParameter(String parameter) {
         return new ClientRequest(

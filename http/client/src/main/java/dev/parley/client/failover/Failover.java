@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /**
  * Sends each request to the node that served last, and moves on if that node is unreachable, silent or unable to serve. A write is sent
@@ -36,15 +37,21 @@ public final class Failover {
 
     /** Returns a successful response with its whole body, or throws {@link RequestFailure}. */
     public NodeResponse send(ClientRequest request, RequestTimeouts timeouts) {
-        return execute(request.withPathCheck(), timeouts, false);
+        return send(request, timeouts, UnaryOperator.identity());
+    }
+
+    /** @param forRetry makes the request of the later attempts, if the first one says something that does not stay true */
+    public NodeResponse send(ClientRequest request, RequestTimeouts timeouts, UnaryOperator<ClientRequest> forRetry) {
+        return execute(request.withPathCheck(), timeouts, false, forRetry);
     }
 
     /** Like {@link #send}, but returns the body as a stream. Reading from the stream fails if the node goes silent. */
     public NodeResponse open(ClientRequest request, RequestTimeouts timeouts) {
-        return execute(request.withPathCheck(), timeouts, true);
+        return execute(request.withPathCheck(), timeouts, true, UnaryOperator.identity());
     }
 
-    private NodeResponse execute(ClientRequest request, RequestTimeouts timeouts, boolean streamed) {
+    private NodeResponse execute(
+            ClientRequest request, RequestTimeouts timeouts, boolean streamed, UnaryOperator<ClientRequest> forRetry) {
         long began = System.nanoTime();
         var history = new AttemptHistory(request, transport);
         if (!request.isRepeatable() && nodes.size() > 1) {
@@ -56,7 +63,8 @@ public final class Failover {
             if (!timeouts.isOnePass()) {
                 limit = RequestTimeouts.min(limit, timeouts.total().minusNanos(System.nanoTime() - began));
             }
-            Attempt attempt = prepare(index, request, limit, streamed, history).run(timeouts.hold());
+            ClientRequest sent = attempts == 1 ? request : forRetry.apply(request);
+            Attempt attempt = prepare(index, sent, limit, streamed, history).run(timeouts.hold());
             if (attempt instanceof Attempt.Answered answered
                     && answered.response().status() < 400) {
                 current.set(index);

@@ -41,18 +41,28 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Application bindings and the cache of the Java client against a real node. Each test has an application and a client name of its own. */
+@ParameterizedClass
+@ValueSource(ints = {JavaAppClientTest.LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL})
 class JavaAppClientTest {
+    /** At this format level, a node ignores verdicts in polls. */
+    static final int LEVEL_OF_1_0 = 11;
+
     private static TestServer server;
+
+    @Parameter
+    int formatLevel;
 
     record Pool(int maxSize, Optional<Duration> timeout) {
         Pool {
@@ -64,20 +74,20 @@ class JavaAppClientTest {
 
     record Login(String password) {}
 
-    @BeforeAll
-    static void start() {
+    @BeforeParameterizedClassInvocation
+    static void start(int formatLevel) {
         SealingKeys keys = SealingKeys.parse(List.of(SealingKeys.newKey(new Random(1))));
         server = TestServer.start(new HttpConfig("127.0.0.1", 0, "n1", "test", "1", List.of()).withSealingKeys(keys));
-        // Roll-outs and secrets need the newest format level, which only a leader raises.
+        // Roll-outs and secrets need a high format level, which only a leader raises.
         until(() -> submit(new MemberCommand.ClaimLeadership("n1", new UUID(4, 4))) instanceof Outcome.Done);
         try (StateView view = server.node().replica().view().orElseThrow()) {
             long epoch = Leadership.in(view).orElseThrow().epoch();
-            submit(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
+            submit(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
             submit(new LeaderCommand.Tick(epoch, System.currentTimeMillis()));
         }
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         JavaClientTest.stop(server);
     }
@@ -187,7 +197,7 @@ class JavaAppClientTest {
                 .app("staged", "prod")
                 .bind("db/", Pool.class)) {
             awaitReport("staged/prod/", "applied", start);
-            String good = rollOut("staged/_base/log/level", "\"debug\"");
+            String good = rollOut("staged/_base/db/timeout", "\"1s\"");
             until(() -> server.get(good).json().at("/reports/0/status").asText().equals("applied"));
             String bad = rollOut("staged/prod/db/max-size", "5000");
             until(() -> server.get(bad).json().get("state").asText().equals("stopped"));
@@ -196,6 +206,24 @@ class JavaAppClientTest {
                     server.get(bad).json().get("reason").asText());
             awaitReport("staged/prod/", "applied", Long.parseLong(bad.substring(bad.lastIndexOf('/') + 1)));
             assertEquals(20, pool.get().maxSize());
+            assertEquals("running", server.get(good).json().get("state").asText());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRefusalSparesTheRolloutOfTheSameLayerThatRanWell(boolean byPath, @TempDir Path cache) {
+        String name = "spared-" + byPath;
+        put(name + "/prod/db/max-size", "20");
+        try (var pool = bindCanary(name, byPath, cache)) {
+            String good = rollOut(name + "/prod/db/timeout", "\"1s\"");
+            awaitField(good, "/reports/0/status", "applied");
+            String bad = rollOut(name + "/prod/db/max-size", "5000");
+            awaitField(bad, "/state", "stopped");
+
+            awaitReport(
+                    name + "/prod/" + (byPath ? "db/" : ""), "applied", Long.parseLong(bad.replaceFirst(".*/", "")));
+            assertEquals(new Pool(20, Optional.of(Duration.ofSeconds(1))), pool.get());
             assertEquals("running", server.get(good).json().get("state").asText());
         }
     }
@@ -466,13 +494,16 @@ class JavaAppClientTest {
             awaitField(second, "/clients/read", "1");
             if (!byPath) { // only the revision of an application shows that the binding has handled the change
                 long begun = server.get(second).json().at("/stages/0/revision").asLong();
-                until(() ->
-                        pool.revision() >= begun || server.get(second).json().has("reason"));
+                awaitReport(name + "/prod/", "applied", begun);
             }
         }
         try (var pool = bindCanary(name, byPath, cache)) {
-            assertEquals(new Pool(20, Optional.empty()), pool.get());
-            pool.reject("still timeouts");
+            assertEquals(20, pool.get().maxSize());
+            // A node of 1.0 cannot serve the second roll-out without the first.
+            if (formatLevel == LEVEL_OF_1_0) {
+                assertEquals(Optional.empty(), pool.get().timeout());
+                assertFalse(pool.reject("still timeouts"));
+            }
             server.post(first + ":abort", "");
 
             until(() ->

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.run;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FileFailure;
@@ -9,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -51,32 +50,24 @@ final class ConfigCacheFile {
         }
     }
 
-    /** The rejections that the previous process could not deliver, as reasons by roll-out. */
-    Map<Long, String> loadRejections() {
+    /** The rejections that the previous process could not deliver. */
+    JsonNode loadRejections() {
         try {
-            Map<Long, String> reasons = new HashMap<>();
-            Endpoint.JSON
-                    .readTree(Files.readString(rejectionsFile()))
-                    .properties()
-                    .forEach(each -> reasons.put(
-                            Long.valueOf(each.getKey()), each.getValue().asText()));
-            return reasons;
+            return Endpoint.JSON.readTree(Files.readString(rejectionsFile()));
         } catch (NoSuchFileException none) {
-            return Map.of();
-        } catch (IOException | NumberFormatException unusable) {
+            return MissingNode.getInstance();
+        } catch (IOException unusable) {
             log.accept("ignoring " + rejectionsFile() + ", which is damaged or unreadable");
-            return Map.of();
+            return MissingNode.getInstance();
         }
     }
 
-    void saveRejections(Map<Long, String> reasons) {
+    void saveRejections(JsonNode rejections) {
         try {
-            if (reasons.isEmpty()) {
+            if (rejections.isEmpty()) {
                 Files.deleteIfExists(rejectionsFile());
             } else {
-                ObjectNode json = Endpoint.JSON.createObjectNode();
-                reasons.forEach((rollout, reason) -> json.put(rollout.toString(), reason));
-                AtomicFiles.replace(rejectionsFile(), json.toString());
+                AtomicFiles.replace(rejectionsFile(), rejections.toString());
             }
         } catch (IOException failure) {
             log.accept("the cache cannot be written: " + FileFailure.sentence(failure));

@@ -1,25 +1,27 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.client.failover.Failover;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.RequestTimeouts;
+import dev.parley.client.instance.InstanceSource;
+import dev.parley.client.instance.PollReply;
+import dev.parley.client.instance.PollRequest;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** Reads an application's layers in the background, and then each change of them by long polling. It never gives up. */
-final class ConfigFeed implements AutoCloseable {
+/** Sends the requests of the session of {@code run}, parses the responses, and logs outages. */
+final class ConfigFeed implements InstanceSource<ProgramConfig> {
     /** How long the first start waits for a node before it uses the cache. */
     static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /** Longer, because refusals are audited and take a person to resolve. */
@@ -28,148 +30,52 @@ final class ConfigFeed implements AutoCloseable {
     private final ConfigNodes nodes;
     private final RunOptions options;
     private final Function<String, ProgramConfig> parser;
-    private final TrialSender trials;
-    private final Wakeups wakeups;
     private final Consumer<String> log;
-    private final Thread thread = Thread.ofPlatform().daemon().name("config").unstarted(this::follow);
+    private final HeapTrimmer heap = new HeapTrimmer();
 
-    private @Nullable ProgramConfig newest;
-    private @Nullable CommandFailure lastFailure;
-
-    private boolean isProgramStarted;
-
-    /** Of the feed's own thread; empty before the first answer. */
-    private String etag = "";
-
-    private Map<String, String> layers = Map.of();
-    private boolean hasAnswer;
+    private volatile boolean isProgramStarted;
+    private boolean isFailing;
+    private boolean isRefused;
 
     /** @param parser throws {@link CommandFailure} for an answer that is not a node's */
-    ConfigFeed(
-            ConfigNodes nodes,
-            RunOptions options,
-            Function<String, ProgramConfig> parser,
-            TrialSender trials,
-            Wakeups wakeups,
-            Consumer<String> log) {
+    ConfigFeed(ConfigNodes nodes, RunOptions options, Function<String, ProgramConfig> parser, Consumer<String> log) {
         this.nodes = nodes;
         this.options = options;
         this.parser = parser;
-        this.trials = trials;
-        this.wakeups = wakeups;
         this.log = log;
     }
 
-    void start() {
-        thread.start();
-    }
-
-    synchronized boolean hasNews() {
-        return newest != null;
-    }
-
-    /** The newest read since the last call. */
-    synchronized Optional<ProgramConfig> take() {
-        Optional<ProgramConfig> taken = Optional.ofNullable(newest);
-        newest = null;
-        return taken;
-    }
-
-    /** The failure of the last request, if a node refused it. */
-    synchronized Optional<CommandFailure> refusal() {
-        return Optional.ofNullable(lastFailure).filter(failure -> !ConfigNodes.isTemporary(failure));
-    }
-
-    synchronized boolean haveAllNodesFailed() {
-        return lastFailure != null;
-    }
-
-    synchronized String outageCause() {
-        return lastFailure == null
-                ? "no node responded within " + START_TIMEOUT.toSeconds() + " s"
-                : String.valueOf(lastFailure.getMessage());
-    }
-
-    private void follow() {
-        var heap = new HeapTrimmer();
-        try {
-            while (!(hasAnswer && options.once())) {
-                Duration delay = poll();
-                heap.trim();
-                Thread.sleep(delay);
-            }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
+    @Override
+    public PollReply<ProgramConfig> poll(PollRequest request) {
+        heap.trim();
+        // A node that hangs must leave the others their turn before the cache is used.
+        Duration timeout = options.cache().isPresent() && !isProgramStarted && !isFailing
+                ? START_TIMEOUT.dividedBy(Math.min(nodes.count(), 5))
+                : REQUEST_TIMEOUT;
+        if (options.isOneOff()) {
+            return PollReply.<ProgramConfig>legacy("", Set.of()).with(readStable(timeout));
         }
+        NodeAnswer answer = nodes.send(
+                request.to(stablePath() + "&client=" + Endpoint.encode(options.client())),
+                RequestTimeouts.onePass(timeout).holding(request.hold()),
+                request::forRetry);
+        PollReply<ProgramConfig> reply = PollReply.of(answer.headers());
+        boolean isUnchanged = answer.body().length == 0 && !request.etag().isEmpty();
+        if (isUnchanged || request.ignoresValues()) {
+            return reply;
+        }
+        ProgramConfig config = parser.apply(answer.text());
+        // The stable configuration is read now, so that it can be restored even if no node is reachable by then.
+        return reply.with(reply.isStable() ? config : config.inRollout(readStable()));
     }
 
-    /** @return how long to wait before the next request */
-    private Duration poll() throws InterruptedException {
-        long began = System.nanoTime();
-        try {
-            NodeAnswer answer = request();
-            String newEtag = answer.header("ETag").orElse(etag);
-            Optional<ProgramConfig> changed = Optional.of(answer.text())
-                    .filter(text -> !text.isEmpty() || !hasAnswer) // 304 has no body
-                    .map(parser)
-                    .filter(config -> !hasAnswer
-                            || !newEtag.equals(etag)
-                            || !config.layers().equals(layers));
-            if (changed.isPresent()) {
-                changed = Optional.of(withRollouts(changed.get(), answer));
-            }
-            etag = newEtag;
-            changed.ifPresent(config -> layers = config.layers());
-            hasAnswer = true;
-            succeeded(changed);
-            // The delay keeps a proxy that does not pass on the long poll from causing a busy loop.
-            return changed.isPresent() ? Duration.ZERO : RETRY_DELAY.minusNanos(System.nanoTime() - began);
-        } catch (CommandFailure failure) {
-            return failed(failure);
-        } finally {
-            wakeups.wake();
-        }
+    @Override
+    public ProgramConfig readStable() {
+        return readStable(REQUEST_TIMEOUT);
     }
 
-    /** During a roll-out the stable configuration is read too, so that it can be restored even if no node is reachable by then. */
-    private ProgramConfig withRollouts(ProgramConfig config, NodeAnswer answer) throws InterruptedException {
-        Set<Long> rollouts = new TreeSet<>();
-        for (String id : answer.header("Parley-Rollouts").orElse("none").split(",", -1)) {
-            if (id.strip().matches("\\d{1,18}")) {
-                rollouts.add(Long.valueOf(id.strip()));
-            }
-        }
-        // The node expects a report from now on, even if this process is stopped during the next request.
-        if (!thread.isInterrupted()) {
-            trials.join(rollouts);
-        }
-        if (rollouts.isEmpty()) {
-            return config;
-        }
-        NodeAnswer stable = nodes.ask("GET", stablePath(), new byte[0], Map.of(), REQUEST_TIMEOUT);
-        return config.inRollouts(rollouts, parser.apply(stable.text()));
-    }
-
-    private NodeAnswer request() {
-        Map<String, String> headers = new HashMap<>();
-        headers.put("Parley-Session", trials.session());
-        Duration timeout = REQUEST_TIMEOUT;
-        if (!etag.isEmpty()) {
-            headers.put("If-None-Match", etag);
-            if (!haveAllNodesFailed()) {
-                Duration wait = Failover.longPoll(nodes.count());
-                headers.put("Prefer", "wait=" + wait.toSeconds());
-                timeout = timeout.plus(wait);
-            }
-        } else if (options.cache().isPresent() && !haveAllNodesFailed()) {
-            // A node that hangs must leave the others their turn before the cache is used.
-            timeout = START_TIMEOUT.dividedBy(Math.min(nodes.count(), 5));
-        }
-        return nodes.ask("GET", path(), new byte[0], headers, timeout);
-    }
-
-    private String path() {
-        return stablePath() + "&client=" + Endpoint.encode(options.client());
+    private ProgramConfig readStable(Duration timeout) {
+        return parser.apply(nodes.send(ClientRequest.get(stablePath()), timeout).text());
     }
 
     /** A client without a name is in no roll-out. */
@@ -178,33 +84,43 @@ final class ConfigFeed implements AutoCloseable {
                 + Endpoint.encode(String.join(",", options.profiles()));
     }
 
-    private synchronized void succeeded(Optional<ProgramConfig> changed) {
-        if (haveAllNodesFailed()) {
-            log.accept("the configuration can be read again");
+    @Override
+    public JsonNode report(ClientRequest request) {
+        try {
+            return nodes.send(request, REPORT_TIMEOUT).json();
+        } catch (CommandFailure failure) {
+            // A 401 can pass, when an expired token is replaced.
+            if (ConfigNodes.isTemporary(failure) || failure.status() < 400 || failure.status() == 401) {
+                throw failure;
+            }
+            log.accept("a status report of this instance was refused: " + failure.getMessage());
+            return MissingNode.getInstance();
         }
-        lastFailure = null;
-        changed.ifPresent(config -> newest = config);
     }
 
-    private synchronized Duration failed(CommandFailure failure) {
-        boolean wasFailing = haveAllNodesFailed();
-        boolean isRefusal = !ConfigNodes.isTemporary(failure);
-        boolean isNewRefusal = isRefusal && refusal().isEmpty();
-        lastFailure = failure;
-        // Closing the feed interrupts its request, which is not an outage.
-        if (isProgramStarted && !thread.isInterrupted() && (isNewRefusal || !wasFailing)) {
-            log.accept("the program keeps its configuration, because changes cannot be read: " + failure.getMessage());
-        }
-        return isRefusal ? REFUSAL_DELAY : RETRY_DELAY;
-    }
-
-    /** From now on failures are logged. Before, they decide how the program starts, and the caller says so. */
-    synchronized void programStarted() {
-        isProgramStarted = true;
+    static boolean isRefusal(RuntimeException failure) {
+        return !(failure instanceof CommandFailure known && ConfigNodes.isTemporary(known));
     }
 
     @Override
-    public void close() {
-        thread.interrupt();
+    public Duration failed(RuntimeException failure) {
+        boolean isRefusal = isRefusal(failure);
+        if (isProgramStarted && (!isFailing || (isRefusal && !isRefused))) {
+            log.accept("the program keeps its configuration, because changes cannot be read: " + failure.getMessage());
+        }
+        isFailing = true;
+        isRefused = isRefusal;
+        return isRefusal ? REFUSAL_DELAY : RETRY_DELAY;
+    }
+
+    @Override
+    public void recovered() {
+        isFailing = false;
+        log.accept("the configuration can be read again");
+    }
+
+    /** From now on failures are logged. Before, they decide how the program starts, and the caller says so. */
+    void programStarted() {
+        isProgramStarted = true;
     }
 }

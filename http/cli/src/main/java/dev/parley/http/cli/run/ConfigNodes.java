@@ -1,7 +1,12 @@
 package dev.parley.http.cli.run;
 
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.failover.NodeResponse;
+import dev.parley.client.failover.RequestFailure;
+import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.client.SavedLogins;
@@ -12,6 +17,7 @@ import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
@@ -56,14 +62,20 @@ final class ConfigNodes {
     }
 
     /** @param timeout for each node */
-    NodeAnswer ask(String method, String path, byte[] body, Map<String, String> headers, Duration timeout) {
+    NodeAnswer send(ClientRequest request, Duration timeout) {
+        return send(request, RequestTimeouts.onePass(timeout), UnaryOperator.identity());
+    }
+
+    NodeAnswer send(ClientRequest request, RequestTimeouts timeouts, UnaryOperator<ClientRequest> forRetry) {
         try {
-            return endpoint.ask(terminal, method, path, body, headers, timeout);
-        } catch (CommandFailure failure) {
-            if (nodes.stream().anyMatch(NodeUrl::isTls)) {
+            NodeResponse response = endpoint.failover(terminal).send(request, timeouts, forRetry);
+            return new NodeAnswer(response.headers(), response.body());
+        } catch (RequestFailure failure) {
+            if (nodes.stream().anyMatch(NodeUrl::isTls)
+                    && !Thread.currentThread().isInterrupted()) {
                 reloadCertificates();
             }
-            throw failure;
+            throw Endpoint.withLoginAdvice(terminal, nodes, FailureMessages.of(failure));
         }
     }
 

@@ -1,7 +1,8 @@
 package dev.parley.http.cli.run;
 
+import dev.parley.client.instance.InstanceConfig;
+import dev.parley.client.instance.Version;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,23 +12,45 @@ import java.util.TreeSet;
  *
  * @param layers a digest of the entries of each layer that has any, by prefix
  * @param answer the node's answer, which the cache stores unchanged
- * @param rollouts the roll-outs under way whose values this read contains
- * @param withoutRollouts what clients outside those roll-outs get; empty if there are no roll-outs
+ * @param withoutRollouts what clients outside all roll-outs get; empty if this configuration is stable
+ * @param version what a verdict refers to; empty unless the session has offered this configuration
  */
 record ProgramConfig(
         long revision,
         Map<String, String> layers,
         ProgramInput input,
         String answer,
-        Set<Long> rollouts,
-        Optional<ProgramConfig> withoutRollouts) {
+        Optional<ProgramConfig> withoutRollouts,
+        Optional<Version> version)
+        implements InstanceConfig {
     ProgramConfig(long revision, Map<String, String> layers, ProgramInput input, String answer) {
-        this(revision, layers, input, answer, Set.of(), Optional.empty());
+        this(revision, layers, input, answer, Optional.empty(), Optional.empty());
     }
 
     /** Drops the answer to save memory, since only stable configurations are cached. */
-    ProgramConfig inRollouts(Set<Long> ids, ProgramConfig stable) {
-        return new ProgramConfig(revision, layers, input, "", ids, Optional.of(stable));
+    ProgramConfig inRollout(ProgramConfig stable) {
+        return new ProgramConfig(revision, layers, input, "", Optional.of(stable), version);
+    }
+
+    ProgramConfig offeredAs(Version offered) {
+        return new ProgramConfig(revision, layers, input, answer, withoutRollouts, Optional.of(offered));
+    }
+
+    boolean isStable() {
+        return withoutRollouts.isEmpty();
+    }
+
+    /** Whether a program that reads from Parley by itself would still get rejected values in place of these. */
+    boolean isSubstitute() {
+        return version.filter(it -> it.origin() == Version.Origin.SUBSTITUTE).isPresent();
+    }
+
+    /** Includes those of the stable configuration, because a roll-out may delete a variable. */
+    @Override
+    public Set<String> overrides() {
+        Set<String> names = new TreeSet<>(input.overrides());
+        names.addAll(stable().input.overrides());
+        return names;
     }
 
     /** This configuration without the values of unfinished roll-outs. */
@@ -38,14 +61,6 @@ record ProgramConfig(
     /** Whether an unfinished roll-out changes what the program gets. */
     boolean isCanary() {
         return !looksLike(stable());
-    }
-
-    /** The prefixes of the layers that were added, changed or emptied since {@code formerLayers}. */
-    Set<String> layersChangedSince(Map<String, String> formerLayers) {
-        Set<String> prefixes = new TreeSet<>(layers.keySet());
-        prefixes.addAll(formerLayers.keySet());
-        prefixes.removeIf(prefix -> Objects.equals(layers.get(prefix), formerLayers.get(prefix)));
-        return prefixes;
     }
 
     /** Whether the program could not tell the two apart, because they differ only in hidden values. */

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -102,13 +103,17 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
     private ProgramInput variables(MergedConfig merged) {
         Map<String, String> variables = new TreeMap<>();
         List<String> warnings = new ArrayList<>();
+        Set<String> overrides = new TreeSet<>();
         Map<String, String> configured = ConfigVariables.of(merged).environment();
         configured.forEach((name, value) -> {
             if (presetVariables.contains(name)) {
                 warnings.add(
                         name + " is already set in the environment, which overrides its value in the configuration");
-            } else if (!presetVariables.contains(Spellings.variable(name))) {
+                overrides.add(name);
+            } else if (presetVariables.contains(Spellings.variable(name))) {
                 // A preset PORT also wins over port, because some programs ignore the case of their variables.
+                overrides.add(name);
+            } else {
                 ConfigVariables.requirePassable(name, value, charset);
                 variables.put(name, value);
             }
@@ -118,7 +123,7 @@ record ProgramConfigParser(RunOptions options, Set<String> presetVariables, Char
         }
         String digest =
                 digest(variables.entrySet().stream().flatMap(each -> Stream.of(each.getKey(), each.getValue())));
-        return new ProgramInput(digest, variables, "", warnings, Optional.empty());
+        return new ProgramInput(digest, variables, "", warnings, Optional.empty(), Set.of(), overrides);
     }
 
     private boolean mayBeSpring(Set<String> variables) {

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param warnings about values that are left out
  * @param problem why the configuration has no such form; it names entries, but never a value
  * @param names of all values; empty without {@code --restart-on-removal}, which alone needs them
+ * @param overrides the variables that the program does not get, because its own environment wins
  */
 record ProgramInput(
         String digest,
@@ -21,7 +22,8 @@ record ProgramInput(
         String file,
         List<String> warnings,
         Optional<String> problem,
-        Set<String> names) {
+        Set<String> names,
+        Set<String> overrides) {
 
     ProgramInput(
             String digest,
@@ -29,11 +31,11 @@ record ProgramInput(
             String file,
             List<String> warnings,
             Optional<String> problem) {
-        this(digest, variables, file, warnings, problem, Set.of());
+        this(digest, variables, file, warnings, problem, Set.of(), Set.of());
     }
 
     ProgramInput withNames(Set<String> names) {
-        return new ProgramInput(digest, variables, file, warnings, problem, names);
+        return new ProgramInput(digest, variables, file, warnings, problem, names, overrides);
     }
 
     static ProgramInput unusable(String problem) {

@@ -1,19 +1,20 @@
 package dev.parley.http.cli.run;
 
-import java.util.Optional;
-
 /** What {@link RunStateMachine} asks its caller to do. */
 sealed interface RunAction {
     /** The last action of a list. The caller passes its result to {@link RunStateMachine#stepEnded}. */
     record PerformStep(RunStep step, ProgramConfig config) implements RunAction {}
 
-    /** @param rejection the reason, or empty if the layer is applied */
-    record ReportLayer(String prefix, long revision, Optional<String> rejection) implements RunAction {}
+    /** The program runs this configuration, or one that it cannot tell from it. */
+    record ReportApplied(ProgramConfig config) implements RunAction {}
 
-    /** The program has just been found healthy with the roll-out's values. */
-    record ConfirmRollout(long rollout) implements RunAction {}
+    record ReportRejected(ProgramConfig config, String reason) implements RunAction {}
 
-    record RejectRollout(long rollout, String reason) implements RunAction {}
+    /** The program has just been checked with a configuration that is on trial. */
+    record ReportCheck(ProgramConfig config, boolean passed) implements RunAction {}
+
+    /** The program goes on, but takes no further part in roll-outs. */
+    record StopFollowing() implements RunAction {}
 
     /** The configuration is stable, and belongs in the cache. */
     record SaveConfig(ProgramConfig config) implements RunAction {}

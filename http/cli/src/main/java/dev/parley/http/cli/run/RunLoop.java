@@ -1,12 +1,17 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.cli.run.RunAction.ConfirmRollout;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.client.failover.Failover;
+import dev.parley.client.instance.InstanceSession;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
 import dev.parley.http.cli.run.RunAction.PerformStep;
-import dev.parley.http.cli.run.RunAction.RejectRollout;
-import dev.parley.http.cli.run.RunAction.ReportLayer;
+import dev.parley.http.cli.run.RunAction.ReportApplied;
+import dev.parley.http.cli.run.RunAction.ReportCheck;
+import dev.parley.http.cli.run.RunAction.ReportRejected;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
+import dev.parley.http.cli.run.RunAction.StopFollowing;
 import dev.parley.http.cli.shared.child.ChildProcess;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.time.Duration;
@@ -29,8 +34,7 @@ final class RunLoop implements AutoCloseable {
     private final Wakeups wakeups = new Wakeups();
     private final ProgramRunner runner;
     private final ConfigFeed feed;
-    private final ReportSender reports;
-    private final TrialSender trials;
+    private final InstanceSession<ProgramConfig> session;
     private final Optional<ConfigCacheFile> cache;
     private final boolean hasCachedConfig;
     private final RunStateMachine machine;
@@ -46,13 +50,24 @@ final class RunLoop implements AutoCloseable {
         Map<String, String> environment = ProgramEnvironment.of(inherited, options);
         var parser = new ProgramConfigParser(options, environment.keySet(), ChildProcess.environmentCharset());
         runner = new ProgramRunner(options, environment, wakeups);
-        trials = new TrialSender(nodes, options.client(), wakeups, log);
-        feed = new ConfigFeed(nodes, options, parser::parse, trials, wakeups, log);
-        reports = new ReportSender(nodes, options.clientName(), log);
+        feed = new ConfigFeed(nodes, options, parser::parse, log);
         cache = options.cache().map(directory -> ConfigCacheFile.in(directory, options, log));
         Optional<ProgramConfig> cached = cache.flatMap(file -> file.load(parser::parse));
         hasCachedConfig = cached.isPresent();
         machine = new RunStateMachine(options.mode(), !options.once(), cached);
+        JsonNode rejections =
+                rejectionsFile().map(ConfigCacheFile::loadRejections).orElse(MissingNode.getInstance());
+        var setup = new InstanceSession.Setup(
+                options.client(),
+                Failover.longPoll(nodes.count()),
+                cached.map(ProgramConfig::layers).orElse(Map.of()),
+                rejections);
+        session = new InstanceSession<>(feed, setup, wakeups::wake);
+    }
+
+    /** A one-off command leaves the rejections to the service whose cache it shares. */
+    private Optional<ConfigCacheFile> rejectionsFile() {
+        return cache.filter(file -> !options.isOneOff());
     }
 
     /** Any thread. */
@@ -60,7 +75,7 @@ final class RunLoop implements AutoCloseable {
         runner.signalReceived(name);
         if (runner.isStopRequested()) {
             // The supervisor may kill this process before the program has finished stopping.
-            trials.leave();
+            session.leave();
         }
     }
 
@@ -71,9 +86,7 @@ final class RunLoop implements AutoCloseable {
      * @throws CommandFailure if a node refuses the first read
      */
     int run() throws InterruptedException {
-        resendRejections();
-        feed.start();
-        reports.start();
+        session.start("config", !options.isOneOff());
         awaitFirstRead();
         while (true) {
             switch (actions.poll()) {
@@ -93,9 +106,12 @@ final class RunLoop implements AutoCloseable {
                     actions.addAll(machine.stepEnded(result.get()));
                     nextTickAt = System.nanoTime() + RunStateMachine.PROBE_INTERVAL.toNanos();
                 }
-                case ReportLayer report -> reports.submit(report);
-                case ConfirmRollout confirm -> trials.confirm(confirm.rollout());
-                case RejectRollout reject -> trials.reject(reject.rollout(), reject.reason());
+                case ReportApplied applied -> applied.config().version().ifPresent(session::accepted);
+                case ReportRejected rejected ->
+                    rejected.config().version().ifPresent(version -> session.rejected(version, rejected.reason()));
+                case ReportCheck check ->
+                    check.config().version().ifPresent(version -> session.checked(version, check.passed()));
+                case StopFollowing stop -> session.leave();
                 case SaveConfig save -> {
                     logWarnings(save.config());
                     cache.ifPresent(file -> file.save(save.config()));
@@ -108,17 +124,11 @@ final class RunLoop implements AutoCloseable {
         }
     }
 
-    private void resendRejections() {
-        cache.map(ConfigCacheFile::loadRejections).orElse(Map.of()).forEach((rollout, reason) -> {
-            trials.reject(rollout, reason);
-            actions.addAll(machine.trialEnded(new TrialVerdict(rollout, Optional.of(reason))));
-        });
-    }
-
     private void awaitEvent() throws InterruptedException {
         Duration timeout = machine.needsTicks() ? Duration.ofNanos(nextTickAt - System.nanoTime()) : Wakeups.FOREVER;
-        boolean hasEvent = wakeups.await(() -> runner.isOver() || feed.hasNews() || trials.hasVerdicts(), timeout);
-        if (hasEvent && !runner.isOver()) {
+        wakeups.await(
+                () -> runner.isOver() || session.hasOffer() || (machine.isOnTrial() && session.needsCheck()), timeout);
+        if (session.hasOffer() && !runner.isOver()) {
             passOnNews();
         } else {
             // During a roll-out, the probe that follows also finds out how the program has ended.
@@ -131,39 +141,34 @@ final class RunLoop implements AutoCloseable {
         try (var notice = nodes.firstReadNotice()) {
             if (!wakeups.await(this::isStartDecided, ConfigFeed.START_TIMEOUT) && !hasCachedConfig) {
                 // There is nothing else to start from, so a slow node gets the time that its request allows.
-                wakeups.await(() -> isStartDecided() || feed.haveAllNodesFailed(), Wakeups.FOREVER);
+                wakeups.await(() -> isStartDecided() || session.failure().isPresent(), Wakeups.FOREVER);
             }
         }
         if (runner.isOver()) {
             return;
         }
-        Optional<ProgramConfig> first = feed.take();
-        Optional<CommandFailure> refusal = feed.refusal();
-        if (first.isEmpty() && refusal.isPresent()) {
-            throw refusal.get();
-        }
-        passOnVerdicts();
-        actions.addAll(first.map(machine::configRead).orElseGet(() -> machine.nodesUnreachable(feed.outageCause())));
-        if (options.once()) {
-            feed.close();
+        Optional<RuntimeException> failure = session.failure();
+        if (session.hasOffer()) {
+            passOnNews();
+        } else if (failure.filter(ConfigFeed::isRefusal).isPresent()) {
+            throw failure.get();
         } else {
-            feed.programStarted();
+            actions.addAll(machine.nodesUnreachable(failure.map(RuntimeException::getMessage)
+                    .orElse("no node responded within " + ConfigFeed.START_TIMEOUT.toSeconds() + " s")));
         }
+        feed.programStarted();
     }
 
     private boolean isStartDecided() {
-        return feed.hasNews() || feed.refusal().isPresent() || runner.isOver();
+        return session.hasOffer()
+                || session.failure().filter(ConfigFeed::isRefusal).isPresent()
+                || runner.isOver();
     }
 
     private void passOnNews() {
-        // The read is taken first but passed on last, so that the machine knows every verdict that preceded it.
-        Optional<ProgramConfig> read = feed.take();
-        passOnVerdicts();
-        read.map(machine::configRead).ifPresent(actions::addAll);
-    }
-
-    private void passOnVerdicts() {
-        trials.takeVerdicts().forEach(verdict -> actions.addAll(machine.trialEnded(verdict)));
+        session.take()
+                .map(offer -> machine.configRead(offer.config().offeredAs(offer.version())))
+                .ifPresent(actions::addAll);
     }
 
     private void logWarnings(ProgramConfig config) {
@@ -175,12 +180,11 @@ final class RunLoop implements AutoCloseable {
 
     @Override
     public void close() {
-        feed.close();
-        trials.leave();
+        session.leave();
         runner.close();
-        long deadline = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
-        Map<Long, String> undelivered = trials.flush(deadline);
-        cache.ifPresent(file -> file.saveRejections(undelivered));
-        reports.flush(deadline);
+        if (!session.close(FLUSH_TIMEOUT)) {
+            log.accept("no node confirmed this instance's last status report");
+        }
+        rejectionsFile().ifPresent(file -> file.saveRejections(session.undelivered()));
     }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param client a name and its labels, with commas
  * @param signal a name without SIG
+ * @param isOneOff whether the command reads the stable values without a name, and reports nothing
  */
 record RunOptions(
         String application,
@@ -27,16 +28,13 @@ record RunOptions(
         Duration splay,
         Duration stopTimeout,
         Optional<Path> cache,
-        boolean once) {
+        boolean once,
+        boolean isOneOff) {
 
     UpdateMode mode() {
         if (reload.isEmpty() && signal.isEmpty()) {
             return UpdateMode.RESTART;
         }
         return file.isPresent() ? UpdateMode.RELOAD_FILE : UpdateMode.RELOAD_FROM_PARLEY;
-    }
-
-    String clientName() {
-        return client.split(",", 2)[0].strip();
     }
 }

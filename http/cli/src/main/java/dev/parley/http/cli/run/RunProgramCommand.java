@@ -137,7 +137,10 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
     @Nullable
     Path cache;
 
-    @Option(names = "--once", description = "Read the configuration once, and ignore later changes.")
+    @Option(
+            names = "--once",
+            description = "Read the configuration once, and ignore later changes. Without --client and --ready, the"
+                    + " program gets the stable values and takes no part in roll-outs.")
     boolean once;
 
     @Mixin
@@ -219,7 +222,8 @@ public final class RunProgramCommand extends BaseCommand implements Callable<Int
                 duration("--splay", splay),
                 duration("--stop-timeout", stopTimeout),
                 Optional.ofNullable(cache),
-                once);
+                once,
+                once && client.isEmpty() && ready == null);
     }
 
     private List<String> profiles() {

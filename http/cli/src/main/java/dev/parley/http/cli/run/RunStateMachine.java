@@ -10,13 +10,14 @@ import static dev.parley.http.cli.run.RunStep.STOP;
 import static dev.parley.http.cli.run.RunStep.VERIFY;
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.http.cli.run.RunAction.ConfirmRollout;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
 import dev.parley.http.cli.run.RunAction.PerformStep;
-import dev.parley.http.cli.run.RunAction.RejectRollout;
-import dev.parley.http.cli.run.RunAction.ReportLayer;
+import dev.parley.http.cli.run.RunAction.ReportApplied;
+import dev.parley.http.cli.run.RunAction.ReportCheck;
+import dev.parley.http.cli.run.RunAction.ReportRejected;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
+import dev.parley.http.cli.run.RunAction.StopFollowing;
 import dev.parley.http.cli.run.StepResult.ProgramEnded;
 import dev.parley.http.cli.run.StepResult.StepBlocked;
 import dev.parley.http.cli.run.StepResult.StepFailed;
@@ -27,11 +28,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,16 +44,14 @@ import org.jspecify.annotations.Nullable;
  * fails too, {@code run} exits.
  *
  * <p>While the working configuration has values of an unfinished roll-out, it is <em>on trial</em>: every tick probes the program, and each
- * probe that passes confirms the roll-out again. A failure during an attempt is blamed on the roll-outs that the attempt added. A later
- * failure is blamed on all roll-outs on trial, because nothing tells which of them caused it, and the stable configuration is restored.
- *
- * <p>Reports are per layer, because a rejection stops every roll-out below its prefix. A layer is rejected only if it differs from the
- * working configuration, and is reported as applied only while the program runs its entries.
+ * probe that passes confirms it again. If it fails then, the stable configuration is restored. Verdicts are about whole configurations,
+ * and the node works out which roll-outs and layers they concern.
  */
 final class RunStateMachine {
     static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
 
     private static final int FAILED_PROBES_MAX = 3;
+    private static final int FAILURES_REMEMBERED = 100;
 
     private enum Purpose {
         /** The first start, with the first read. */
@@ -71,7 +70,9 @@ final class RunStateMachine {
     private final UpdateMode mode;
     private final boolean followsChanges;
     private final List<RunAction> actions = new ArrayList<>();
-    private final RejectionMemory rejections = new RejectionMemory();
+
+    /** The reasons of the most recent rejections, by the digest of the input, so that it is not tried again. */
+    private final SequencedMap<String, String> failures = new LinkedHashMap<>();
 
     /** The newest stable configuration that is not known to fail. With {@code --cache}, it survives a restart. */
     private Optional<ProgramConfig> cached;
@@ -82,16 +83,8 @@ final class RunStateMachine {
     /** The newest read, until it is handled. */
     private @Nullable ProgramConfig pending;
 
-    /** The read that was handled last. Reports carry its revision. */
+    /** The read that was handled last. */
     private @Nullable ProgramConfig handled;
-
-    private Map<String, String> lastReadLayers = Map.of();
-
-    /** Layers that changed in any read since {@link #handled}. One that changed back counts: a new roll-out may await its report. */
-    private final Set<String> pendingLayers = new TreeSet<>();
-
-    /** Layers of {@link #handled} that have not been reported as applied. */
-    private final Set<String> unconfirmedLayers = new TreeSet<>();
 
     /** The program has read a rejected configuration from Parley, so it needs a reload even when the working one returns. */
     private boolean hasReadRejected;
@@ -99,8 +92,8 @@ final class RunStateMachine {
     /** The names that the program has been given since it was started. A reload may not make it forget them. */
     private final Set<String> loadedNames = new HashSet<>();
 
-    /** The roll-outs of the newest read that still need reports. */
-    private final Set<Long> openRollouts = new TreeSet<>();
+    /** False once the roll-outs of the working configuration have ended, or need no further verdict. */
+    private boolean isRolloutOpen;
 
     private int failedProbes;
 
@@ -115,19 +108,11 @@ final class RunStateMachine {
 
     /** A node answered, for the first time or with another ETag than before. */
     List<RunAction> configRead(ProgramConfig config) {
-        boolean hasStarted = attempt != null || working != null;
-        if (followsChanges || !hasStarted) {
-            Set<String> changed = config.layersChangedSince(lastReadLayers);
-            // A secret that was sealed again looks unchanged once it is opened, but its roll-out awaits a report.
-            pendingLayers.addAll(changed.isEmpty() ? config.layers().keySet() : changed);
-            lastReadLayers = config.layers();
-            openRollouts.clear();
-            openRollouts.addAll(config.rollouts());
-            blocked = null;
-            pending = config;
-            if (attempt == null) {
-                handlePending(true);
-            }
+        isRolloutOpen = !config.isStable();
+        blocked = null;
+        pending = config;
+        if (attempt == null) {
+            handlePending(true);
         }
         return takeActions();
     }
@@ -144,18 +129,13 @@ final class RunStateMachine {
         return takeActions();
     }
 
-    List<RunAction> trialEnded(TrialVerdict verdict) {
-        openRollouts.remove(verdict.rollout());
-        verdict.rejection().ifPresent(reason -> rejections.addRollout(verdict.rollout(), reason));
-        if (attempt == null) {
-            handlePending(true);
-        }
-        return takeActions();
+    boolean isOnTrial() {
+        return isRolloutOpen && working != null && !working.isStable();
     }
 
     /** Whether the caller must call {@link #tick} once {@link #PROBE_INTERVAL} has passed since the last step. */
     boolean needsTicks() {
-        return blocked != null || !onTrial().isEmpty();
+        return blocked != null || isOnTrial();
     }
 
     /** Time has passed, or the program has ended, while no step was under way. */
@@ -174,7 +154,7 @@ final class RunStateMachine {
         attempt = null;
         switch (result) {
             case StepSucceeded succeeded -> advance(current, step);
-            case StepFailed failed when step == PROBE -> probeFailed(failed.reason());
+            case StepFailed failed when step == PROBE -> probeFailed(current.config(), failed.reason());
             case StepFailed failed -> fail(current, failed.reason(), step, Optional.empty());
             case StepBlocked obstacle -> postpone(current, obstacle.reason());
             case ProgramEnded ended -> programEnded(current, step, ended);
@@ -184,39 +164,29 @@ final class RunStateMachine {
 
     /** @param splays false if the program has already waited its turn */
     private void handlePending(boolean splays) {
-        if (followsChanges && working != null && isInRejectedRollout(working)) {
-            restoreStable(working);
-            return;
-        }
         ProgramConfig read = pending;
-        if (read == null) {
-            return;
-        }
         pending = null;
-        handled = read;
-        unconfirmedLayers.addAll(pendingLayers);
-        pendingLayers.clear();
-
-        if (!isInRejectedRollout(read)) {
+        if (read != null) {
+            handled = read;
             apply(read, splays);
-            return;
         }
-        reportRejectedRollouts(read);
-        if (working != null && mode == UpdateMode.RELOAD_FROM_PARLEY) {
-            // A reload would make the program read the rejected values.
-            confirmWorkingLayers();
-        } else {
-            apply(read.stable(), splays);
+        if (!followsChanges && attempt == null && working != null && !isOnTrial()) {
+            actions.add(new StopFollowing());
         }
     }
 
     private void apply(ProgramConfig config, boolean splays) {
-        Optional<String> knownFailure = rejections.reasonForConfig(config);
+        // A new roll-out gets a new attempt, because the cause may have been fixed since.
+        String knownFailure = config.isStable() ? failures.get(config.input().digest()) : null;
         if (working == null) {
             begin(Purpose.FIRST_START, config, CHECK, INSTALL, START, VERIFY);
-        } else if (knownFailure.isPresent()) {
-            reject(config, formerLayers(), knownFailure.get());
-            confirmWorkingLayers();
+        } else if (!followsChanges && (!config.looksLike(working) || hasReadRejected)) {
+            isRolloutOpen = false;
+        } else if (mode == UpdateMode.RELOAD_FROM_PARLEY && config.isSubstitute()) {
+            // A reload would make the program read the rejected values.
+            hasReadRejected |= !working.isStable();
+        } else if (knownFailure != null) {
+            reject(config, knownFailure);
         } else if (config.looksLike(working) && !hasReadRejected) {
             accept(config);
         } else if (canReload(config)) {
@@ -234,14 +204,13 @@ final class RunStateMachine {
 
     /** Does not wait for the roll-out to stop: it may tolerate some rejections, or the cluster may be unreachable. */
     private void restoreStable(ProgramConfig rejected) {
-        reportRejectedRollouts(rejected);
         ProgramConfig stable = cached.orElse(rejected.stable());
         working = stable;
         if (rejected.looksLike(stable)) {
-            keepRunning();
-        } else if (mode == UpdateMode.RELOAD_FROM_PARLEY) {
+            return;
+        }
+        if (mode == UpdateMode.RELOAD_FROM_PARLEY) {
             hasReadRejected = true;
-            keepRunning();
         } else {
             log("reverting to the stable configuration");
             if (canReload(stable)) {
@@ -292,36 +261,36 @@ final class RunStateMachine {
                 log("applied " + config);
                 accept(config);
             }
-            case CACHED_START, REVERT -> {
-                working = config;
-                confirmWorkingLayers();
-            }
+            case CACHED_START, REVERT -> working = config;
             case TRIAL -> {}
         }
         failedProbes = 0;
-        onTrial().forEach(rollout -> actions.add(new ConfirmRollout(rollout)));
-    }
-
-    private void probeFailed(String reason) {
-        if (++failedProbes >= FAILED_PROBES_MAX) {
-            failTrial("no longer ready; " + reason);
-        }
-        handlePending(true);
-    }
-
-    /** The program has failed with the working configuration. Outside a roll-out, no value is blamed for that. */
-    private void failTrial(String reason) {
-        Set<Long> suspects = onTrial();
-        if (working != null && working.isCanary() && !suspects.isEmpty()) {
-            rejectRollouts(suspects, reason);
-            reject(working, working.stable().layers(), reason);
+        if (isOnTrial()) {
+            actions.add(new ReportCheck(config, true));
         }
     }
 
-    private Set<Long> onTrial() {
-        Set<Long> rollouts = new TreeSet<>(openRollouts);
-        rollouts.retainAll(working == null ? Set.of() : working.rollouts());
-        return rollouts;
+    private void probeFailed(ProgramConfig config, String reason) {
+        actions.add(new ReportCheck(config, false));
+        if (++failedProbes >= FAILED_PROBES_MAX && failTrial("no longer ready; " + reason) && followsChanges) {
+            restoreStable(config);
+        } else {
+            handlePending(true);
+        }
+    }
+
+    /**
+     * The program has failed with the working configuration. Outside a roll-out, no value is blamed for that.
+     *
+     * @return whether the configuration was rejected
+     */
+    private boolean failTrial(String reason) {
+        if (working == null || !working.isCanary() || !isOnTrial()) {
+            return false;
+        }
+        isRolloutOpen = false;
+        reject(working, reason);
+        return true;
     }
 
     private void postpone(Attempt current, String reason) {
@@ -329,14 +298,14 @@ final class RunStateMachine {
         boolean canRetry = current.purpose() == Purpose.CHANGE;
         if (blocked == null || !canRetry) {
             log(config + " cannot be applied" + (canRetry ? " yet: " : ": ") + reason);
-            if (openRollouts.isEmpty()) {
+            if (config.isStable() && pending == null && current.purpose() != Purpose.REVERT) {
                 // The report shows why this instance is behind. During a roll-out, it would count against the value.
-                reportLayers(config, formerLayers(), reason);
+                actions.add(new ReportRejected(config, reason));
             }
         }
         if (canRetry) {
-            blocked = pending == null ? handled : null;
-            keepRunning();
+            blocked = pending == null ? config : null;
+            handlePending(true);
         } else {
             actions.add(new ExitRun(ExitCode.FAILED));
         }
@@ -370,21 +339,14 @@ final class RunStateMachine {
             failTrial(reason);
             actions.add(exit);
         } else {
-            if (working != null) {
-                Set<Long> added = new TreeSet<>(config.rollouts());
-                added.removeAll(working.rollouts());
-                rejectRollouts(added, reason);
-            }
-            blocked = null;
-            reject(config, formerLayers(), reason);
+            reject(config, reason);
             recover(step, programExit.isEmpty() && step != START, exit);
         }
     }
 
     /** Without a cache, a failed first start is never followed by a second one, so that no job runs twice. */
     private void failCanaryStart(ProgramConfig config, String reason, ExitRun exit) {
-        rejectRollouts(config.rollouts(), reason);
-        reject(config, config.stable().layers(), reason);
+        reject(config, reason);
         if (cached.isPresent()) {
             log("starting with the stable configuration");
             begin(Purpose.FIRST_START, config.stable(), STOP, CHECK, INSTALL, START, VERIFY);
@@ -406,7 +368,7 @@ final class RunStateMachine {
             log("starting from the cache, with " + cached.orElseThrow());
             begin(Purpose.CACHED_START, cached.orElseThrow(), STOP, CHECK, INSTALL, START, VERIFY);
         } else if (failedStep == CHECK) {
-            keepRunning();
+            handlePending(true);
         } else if (mode != UpdateMode.RELOAD_FROM_PARLEY) {
             log("reverting to " + working);
             if (isProgramRunning && canReload(working)) {
@@ -416,91 +378,44 @@ final class RunStateMachine {
             }
         } else if (isProgramRunning) {
             hasReadRejected = true;
-            keepRunning();
+            handlePending(true);
         } else {
             // A restarted program would only read the rejected configuration again.
             actions.add(exit);
         }
     }
 
-    private void keepRunning() {
-        confirmWorkingLayers();
-        handlePending(true);
-    }
-
     private Optional<ProgramConfig> former() {
         return working == null ? cached : Optional.of(working);
-    }
-
-    private Map<String, String> formerLayers() {
-        return former().map(ProgramConfig::layers).orElse(Map.of());
     }
 
     private void accept(ProgramConfig config) {
         working = config;
         blocked = null;
-        hasReadRejected = mode == UpdateMode.RELOAD_FROM_PARLEY && isInRejectedRollout(requireNonNull(handled));
-        rejections.forgetConfig(config);
+        hasReadRejected = mode == UpdateMode.RELOAD_FROM_PARLEY && config.isSubstitute();
+        failures.remove(config.input().digest());
         ProgramConfig stable = config.stable();
-        if (rejections.reasonForConfig(stable).isEmpty()
+        if (!failures.containsKey(stable.input().digest())
                 && stable.input().problem().isEmpty()) {
             cached = Optional.of(stable);
             // Saved first, so that a client that has reported a stable value also has it after an outage.
             actions.add(new SaveConfig(stable));
         }
-        confirmWorkingLayers();
+        actions.add(new ReportApplied(config));
     }
 
-    /** @param goodLayers layers with the same entries as these are not blamed */
-    private void reject(ProgramConfig config, Map<String, String> goodLayers, String reason) {
+    private void reject(ProgramConfig config, String reason) {
         log("rejected " + config + ": " + reason);
-        rejections.addConfig(config, reason);
-        reportLayers(config, goodLayers, reason);
-    }
-
-    private void rejectRollouts(Set<Long> rollouts, String reason) {
-        for (long rollout : rollouts) {
-            openRollouts.remove(rollout);
-            rejections.addRollout(rollout, reason);
-            actions.add(new RejectRollout(rollout, reason));
+        failures.putLast(config.input().digest(), reason);
+        if (failures.size() > FAILURES_REMEMBERED) {
+            failures.pollFirstEntry();
         }
-    }
-
-    private boolean isInRejectedRollout(ProgramConfig config) {
-        return rejections.reasonForRollouts(config).isPresent();
-    }
-
-    /** Reports a rejection that was decided elsewhere: by the cluster, before a restart, or for an earlier read. */
-    private void reportRejectedRollouts(ProgramConfig config) {
-        if (rejections.reasonForConfig(config).isEmpty()) {
-            String reason = rejections.reasonForRollouts(config).orElseThrow();
-            log(config + " contains values from a roll-out that this instance has rejected: " + reason);
-            // The layers do not tell which roll-out changed them, so a report could otherwise stop an innocent one.
-            if (rejections.hasAllRollouts(config)) {
-                reportLayers(config, config.stable().layers(), reason);
-            }
+        blocked = null;
+        if (config.version().isPresent()) {
+            // A newer read may still contain the rejected values. The response to the rejection takes its place.
+            pending = null;
+            actions.add(new ReportRejected(config, reason));
         }
-    }
-
-    private void reportLayers(ProgramConfig config, Map<String, String> goodLayers, String reason) {
-        for (String prefix : config.layersChangedSince(goodLayers)) {
-            unconfirmedLayers.add(prefix);
-            actions.add(new ReportLayer(prefix, config.revision(), Optional.of(reason)));
-        }
-    }
-
-    /** Reports as applied each unconfirmed layer whose entries the program runs. */
-    private void confirmWorkingLayers() {
-        if (handled == null) {
-            return;
-        }
-        Set<String> rejected = handled.layersChangedSince(formerLayers());
-        for (String prefix : unconfirmedLayers) {
-            if (!rejected.contains(prefix)) {
-                actions.add(new ReportLayer(prefix, handled.revision(), Optional.empty()));
-            }
-        }
-        unconfirmedLayers.retainAll(rejected);
     }
 
     private void log(String text) {

@@ -2,6 +2,7 @@ package dev.parley.http.cli.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,7 +37,9 @@ final class ProgramConfigParserTest {
         ProgramConfig before = parse("", "{\"pool\":10,\"home\":\"x\"}", "{\"pool\":20}");
         ProgramConfig after = parse("", "{\"pool\":11,\"home\":\"y\"}", "{\"pool\":20}");
 
-        assertEquals(Set.of("app/_base/"), after.layersChangedSince(before.layers()));
+        assertNotEquals(before.layers().get("app/_base/"), after.layers().get("app/_base/"));
+        assertEquals(Set.of("HOME", "home"), after.overrides());
+        assertEquals(Set.of(), parse("--file a.env", "{}", "{\"home\":1}").overrides());
         assertTrue(after.looksLike(before));
         assertFalse(after.looksLike(parse("", "{}", "{\"pool\":21}")));
     }

@@ -33,19 +33,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real programs under {@code run}, against a node in this JVM. Each test has an application of its own. */
+@ParameterizedClass
+@ValueSource(ints = {RunLoopTest.LEVEL_OF_1_0, EntryCodec.FORMAT_LEVEL})
 final class RunLoopTest {
     /** Notes each start in a file named after its client, and cannot start with a pool of 5000. */
     private static final String SERVER = """
@@ -59,25 +64,32 @@ final class RunLoopTest {
 
     private static final String CRASHES_ON_DEMAND = "until [ -e \"$DIR/crash\" ]; do sleep 0.1; done; exit 3";
 
+    /** At this format level, a node ignores verdicts in polls. */
+    static final int LEVEL_OF_1_0 = 11;
+
     private static TestServer server;
+
+    @Parameter
+    int formatLevel;
 
     @TempDir
     Path directory;
 
     private final List<AutoCloseable> running = new ArrayList<>();
+    private final List<String> proxiedMethods = new CopyOnWriteArrayList<>();
 
-    @BeforeAll
-    static void startNode() {
+    @BeforeParameterizedClassInvocation
+    static void startNode(int formatLevel) {
         server = TestServer.start();
         await(() -> submit(new MemberCommand.ClaimLeadership("n1", new UUID(4, 4))), Outcome.Done.class::isInstance);
         try (StateView view = server.node().replica().view().orElseThrow()) {
             long epoch = Leadership.in(view).orElseThrow().epoch();
-            submit(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
+            submit(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
             submit(new LeaderCommand.Tick(epoch, System.currentTimeMillis()));
         }
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stopNode() {
         server.close();
     }
@@ -114,6 +126,91 @@ final class RunLoopTest {
         assertEquals(List.of("20"), lines("web-2"));
         assertEquals(List.of("20"), lines("web-3"));
         assertEquals("running", state(server.get(otherLayer).json()));
+    }
+
+    @Test
+    void aFailedStartSparesTheRolloutOfTheSameLayerThatRanWell() throws Exception {
+        set("spared/prod/db/pool", "20");
+        runServer(node(), "spared", "--client", "sp,zone=a", "--splay", "0s");
+        awaitReport("sp", "spared/prod/", "applied", 0);
+        String good = beginRollout("spared/prod/colour", "1");
+        awaitStatus(good, "applied");
+
+        String fatal = beginRollout("spared/prod/db/pool", "5000");
+
+        await(() -> state(server.get(fatal).json()), "stopped"::equals);
+        awaitReport("sp", "spared/prod/", "applied", Long.parseLong(fatal.replaceFirst(".*/", "")));
+        assertEquals(List.of("20", "20", "5000", "20"), lines("sp"));
+        assertEquals("running", state(server.get(good).json()));
+    }
+
+    @Test
+    void anInstanceWhoseEnvironmentHidesTheValueIsNoCanaryOnceTheNodesKnowThat() {
+        set("preset/prod/dir", "1");
+        runServer(node(), "preset", "--client", "ps,zone=a");
+        awaitReport("ps", "preset/prod/", "applied", 0);
+
+        String rollout = beginRollout("preset/prod/dir", "2");
+        awaitReport("ps", "preset/_base/", "applied", set("preset/_base/dir", "3"));
+
+        assertEquals(
+                formatLevel == LEVEL_OF_1_0 ? 1 : 0,
+                server.get(rollout).json().at("/clients/read").asInt());
+    }
+
+    @Test
+    void anIdleInstanceOnlyReads() throws Exception {
+        set("idle/prod/db/pool", "20");
+        int port = TestPorts.free(1);
+        proxy(port, 0);
+        runServer("127.0.0.1:" + port, "idle", "--client", "id");
+        awaitReport("id", "idle/prod/", "applied", 0);
+        long revision = server.get("/v1/config-acks").revision();
+
+        await(proxiedMethods::size, count -> count >= 10);
+
+        assertEquals(revision, server.get("/v1/config-acks").revision());
+        assertEquals(
+                formatLevel == LEVEL_OF_1_0 ? 1 : 0,
+                proxiedMethods.stream().filter("POST"::equals).count());
+    }
+
+    @Test
+    void aOneOffCommandGetsTheStableValueAndItsFailureStopsNothing() throws Exception {
+        set("oneoff/prod/db/pool", "20");
+        String rollout =
+                server.post("/v1/config-rollouts", """
+                {"changes":[{"path":"oneoff/prod/db/pool","value":30}],"stages":[{"percent":100,"for":"1h"}]}""").header("Location").orElseThrow();
+
+        TestRun run = run(node(), "echo $DB_POOL >\"$DIR/got\"; exit 4", "oneoff", "--once");
+
+        assertEquals(4, run.awaitExit());
+        assertEquals(List.of("20"), lines("got"));
+        assertEquals("running", state(server.get(rollout).json()));
+        assertTrue(server.get("/v1/config-acks?prefix=oneoff/")
+                .json()
+                .path("items")
+                .isEmpty());
+        assertTrue(
+                server.get("/v1/config-instances/oneoff").json().path("items").isEmpty());
+    }
+
+    @Test
+    @Tag("extended")
+    void anUnreadyCanaryIsRevertedWhileNoNodeIsReachable() throws Exception {
+        set("island/prod/db/pool", "20");
+        String rollout = beginRollout("island/prod/db/pool", "30");
+        int port = TestPorts.free(1);
+        HttpServer proxy = proxy(port, 0);
+        runServer("127.0.0.1:" + port, "island", "--client", "i,zone=a");
+        awaitStatus(rollout, "applied");
+
+        proxy.stop(0);
+        Files.delete(directory.resolve("i.serves"));
+
+        await(() -> lines("i"), List.of("30", "20")::equals);
+        proxy(port, 0);
+        await(() -> state(server.get(rollout).json()), "stopped"::equals);
     }
 
     @Test
@@ -364,14 +461,18 @@ final class RunLoopTest {
         return proxy;
     }
 
-    private static void passOn(HttpExchange exchange) throws IOException {
+    private void passOn(HttpExchange exchange) throws IOException {
+        proxiedMethods.add(exchange.getRequestMethod());
         byte[] body = exchange.getRequestBody().readAllBytes();
-        String session = exchange.getRequestHeaders().getFirst("Parley-Session");
-        String[] headers = session == null ? new String[0] : new String[] {"Parley-Session: " + session};
+        String[] headers = exchange.getRequestHeaders().entrySet().stream()
+                .filter(header -> header.getKey().matches("(?i)parley-.*|if-none-match"))
+                .map(header -> header.getKey() + ": " + header.getValue().getFirst())
+                .toArray(String[]::new);
         HttpReply reply = server.send(
                 exchange.getRequestMethod(), exchange.getRequestURI().toString(), body, headers);
-        reply.header("Parley-Rollouts")
-                .ifPresent(ids -> exchange.getResponseHeaders().set("Parley-Rollouts", ids));
+        for (String name : List.of("ETag", "Parley-Stable", "Parley-Rollouts")) {
+            reply.header(name).ifPresent(value -> exchange.getResponseHeaders().set(name, value));
+        }
         exchange.sendResponseHeaders(reply.status(), reply.bytes().length == 0 ? -1 : reply.bytes().length);
         exchange.getResponseBody().write(reply.bytes());
     }
@@ -396,6 +497,10 @@ final class RunLoopTest {
                 {"changes":[{"path":"%s","value":%s}],"stages":[{"labels":"zone=a","for":"1h"}],
                  "stop_when":{"rejected":%d}}""".formatted(path, json, rejectionsToStop));
         return begun.header("Location").orElseThrow();
+    }
+
+    private static void awaitStatus(String rollout, String status) {
+        await(() -> server.get(rollout).json().at("/reports/0/status").asText(), status::equals);
     }
 
     private static String state(JsonNode rollout) {

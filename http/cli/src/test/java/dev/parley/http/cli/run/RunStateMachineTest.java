@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.run.RunAction.ConfirmRollout;
+import dev.parley.client.instance.Version;
+import dev.parley.client.instance.Version.Origin;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
 import dev.parley.http.cli.run.RunAction.PerformStep;
-import dev.parley.http.cli.run.RunAction.RejectRollout;
-import dev.parley.http.cli.run.RunAction.ReportLayer;
+import dev.parley.http.cli.run.RunAction.ReportApplied;
+import dev.parley.http.cli.run.RunAction.ReportCheck;
+import dev.parley.http.cli.run.RunAction.ReportRejected;
 import dev.parley.http.cli.run.RunAction.SaveConfig;
+import dev.parley.http.cli.run.RunAction.StopFollowing;
 import dev.parley.http.cli.run.StepResult.ProgramEnded;
 import dev.parley.http.cli.run.StepResult.StepBlocked;
 import dev.parley.http.cli.run.StepResult.StepFailed;
@@ -25,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,30 +38,31 @@ final class RunStateMachineTest {
      * Events and actions are written as words. {@code 2=a,x} is a read at revision 2 in which the layer {@code base} has the entries a and
      * the layer {@code prod} has x. The program sees no digits, so {@code a1} differs from {@code a} only in hidden values. A step
      * succeeds unless the next event is about it: {@code CHECK:fails}, {@code VERIFY:exit3}, or a read during it, {@code SPLAY:3=a,x}.
-     * {@code +prod@2} is a report of applied, and {@code -prod@2} one of rejected.
+     * {@code +2} reports the read at revision 2 as applied, and {@code -2} as rejected.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        a change restarts                     | RESTART | 2=a,y | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 save2 +prod@2
-        a change reloads without a splay      | RELOAD_FILE | 2=a,y | CHECK2 INSTALL2 RELOAD2 VERIFY2 save2 +prod@2
-        an emptied layer is reported          | RELOAD_FILE | 2=a, | CHECK2 INSTALL2 RELOAD2 VERIFY2 save2 +prod@2
-        hidden values need no restart         | RESTART | 2=a1,x | save2 +base@2
-        a secret that was sealed again        | RESTART | 2=a,x | save2 +base@2 +prod@2
-        a failed check leaves the program be  | RESTART | 2=a,y CHECK:fails | CHECK2 -prod@2
-        so does a file that is not written    | RELOAD_FILE | 2=a,y INSTALL:blocked | CHECK2 INSTALL2 -prod@2
-        so does an input that has no form     | RESTART | 2=a,! | -prod@2
-        a fatal value is reverted             | RESTART | 2=a,y VERIFY:exit1 3=a,x | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -prod@2 INSTALL1 STOP1 START1 VERIFY1 save3 +prod@3
-        a server must not even exit with 0    | RESTART | 2=a,y VERIFY:exit0 | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -prod@2 INSTALL1 STOP1 START1 VERIFY1
-        the former one fails too              | RESTART | 2=a,y VERIFY:exit1 VERIFY:exit3 | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -prod@2 INSTALL1 STOP1 START1 VERIFY1 exit3
-        a rejected one is not tried again     | RESTART | 2=a,y CHECK:fails 3=a,x 4=a,y | CHECK2 -prod@2 save3 +prod@3 -prod@4
-        only layers that differ are rejected  | RESTART | 2=a,y CHECK:fails 3=b,x CHECK:fails | CHECK2 -prod@2 CHECK3 -base@3 +prod@3
-        a stopped roll-out ends the splay     | RESTART | 2=a,y SPLAY:3=a,x | CHECK2 SPLAY2 save3 +prod@3
-        a newer change is not splayed again   | RESTART | 2=a,y SPLAY:3=b,y | CHECK2 SPLAY2 CHECK3 INSTALL3 STOP3 START3 VERIFY3 save3 +base@3 +prod@3
+        a change restarts                     | RESTART | 2=a,y | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 save2 +2
+        a change reloads without a splay      | RELOAD_FILE | 2=a,y | CHECK2 INSTALL2 RELOAD2 VERIFY2 save2 +2
+        an emptied layer is reported          | RELOAD_FILE | 2=a, | CHECK2 INSTALL2 RELOAD2 VERIFY2 save2 +2
+        hidden values need no restart         | RESTART | 2=a1,x | save2 +2
+        a secret that was sealed again        | RESTART | 2=a,x | save2 +2
+        a failed check leaves the program be  | RESTART | 2=a,y CHECK:fails | CHECK2 -2
+        so does a file that is not written    | RELOAD_FILE | 2=a,y INSTALL:blocked | CHECK2 INSTALL2 -2
+        so does an input that has no form     | RESTART | 2=a,! | -2
+        a fatal value is reverted             | RESTART | 2=a,y VERIFY:exit1 3=a,x | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -2 INSTALL1 STOP1 START1 VERIFY1 save3 +3
+        a server must not even exit with 0    | RESTART | 2=a,y VERIFY:exit0 | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -2 INSTALL1 STOP1 START1 VERIFY1
+        the former one fails too              | RESTART | 2=a,y VERIFY:exit1 VERIFY:exit3 | CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 -2 INSTALL1 STOP1 START1 VERIFY1 exit3
+        a rejected one is not tried again     | RESTART | 2=a,y CHECK:fails 3=a,x 4=a,y | CHECK2 -2 save3 +3 -4
+        each change gets its own attempt      | RESTART | 2=a,y CHECK:fails 3=b,x CHECK:fails | CHECK2 -2 CHECK3 -3
+        a rejection voids the reads before it | RESTART | 2=a,y CHECK:3=b,y:fails 4=b,x | CHECK2 -2 CHECK4 SPLAY4 INSTALL4 STOP4 START4 VERIFY4 save4 +4
+        a stopped roll-out ends the splay     | RESTART | 2=a,y SPLAY:3=a,x | CHECK2 SPLAY2 save3 +3
+        a newer change is not splayed again   | RESTART | 2=a,y SPLAY:3=b,y | CHECK2 SPLAY2 CHECK3 INSTALL3 STOP3 START3 VERIFY3 save3 +3
         an exit before the change is no blame | RESTART | 2=a,y SPLAY:exit7 | CHECK2 SPLAY2 exit7
-        a failed reload is reverted by reload | RELOAD_FILE | 2=a,y RELOAD:fails | CHECK2 INSTALL2 RELOAD2 -prod@2 INSTALL1 RELOAD1 VERIFY1
-        a fatal reload is reverted by a start | RELOAD_FILE | 2=a,y VERIFY:exit1 | CHECK2 INSTALL2 RELOAD2 VERIFY2 -prod@2 INSTALL1 STOP1 START1 VERIFY1
-        Spring reloads once the value is gone | RELOAD_FROM_PARLEY | 2=a,y RELOAD:fails 3=a,x | CHECK2 INSTALL2 RELOAD2 -prod@2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save3 +prod@3
-        Spring cannot be reverted by a start  | RELOAD_FROM_PARLEY | 2=a,y VERIFY:exit2 | CHECK2 INSTALL2 RELOAD2 VERIFY2 -prod@2 exit2
+        a failed reload is reverted by reload | RELOAD_FILE | 2=a,y RELOAD:fails | CHECK2 INSTALL2 RELOAD2 -2 INSTALL1 RELOAD1 VERIFY1
+        a fatal reload is reverted by a start | RELOAD_FILE | 2=a,y VERIFY:exit1 | CHECK2 INSTALL2 RELOAD2 VERIFY2 -2 INSTALL1 STOP1 START1 VERIFY1
+        Spring reloads once the value is gone | RELOAD_FROM_PARLEY | 2=a,y RELOAD:fails 3=a,x | CHECK2 INSTALL2 RELOAD2 -2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save3 +3
+        Spring cannot be reverted by a start  | RELOAD_FROM_PARLEY | 2=a,y VERIFY:exit2 | CHECK2 INSTALL2 RELOAD2 VERIFY2 -2 exit2
         """)
     void aRunningProgram(String name, UpdateMode mode, String events, String expected) {
         var machine = new RunStateMachine(mode, true, Optional.empty());
@@ -70,15 +73,15 @@ final class RunStateMachineTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        all layers are reported              |       | 2=a,x | CHECK2 INSTALL2 START2 VERIFY2 save2 +base@2 +prod@2
-        a short job has worked               |       | 2=a, VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 save2 +base@2 exit0
-        a failure without a cache            |       | 2=a,x VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -base@2 -prod@2 exit3
-        a failure with a cache               | 1=a,x | 2=a,y VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -prod@2 STOP1 CHECK1 INSTALL1 START1 VERIFY1 +base@2
-        the cached one fails too             | 1=a,x | 2=a,y CHECK:fails CHECK:fails | CHECK2 -prod@2 STOP1 CHECK1 exit1
+        the start is reported                |       | 2=a,x | CHECK2 INSTALL2 START2 VERIFY2 save2 +2
+        a short job has worked               |       | 2=a, VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 save2 +2 exit0
+        a failure without a cache            |       | 2=a,x VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -2 exit3
+        a failure with a cache               | 1=a,x | 2=a,y VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -2 STOP1 CHECK1 INSTALL1 START1 VERIFY1
+        the cached one fails too             | 1=a,x | 2=a,y CHECK:fails CHECK:fails | CHECK2 -2 STOP1 CHECK1 exit1
         an unchanged one is not to blame     | 1=a,x | 2=a1,x VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 exit3
         no node and no cache                 |       | unreachable | exit69
-        no node, and nothing new later       | 1=a,x | unreachable 2=a,x | CHECK1 INSTALL1 START1 VERIFY1 save2 +base@2 +prod@2
-        no node, and a change later          | 1=a,x | unreachable VERIFY:2=a,y | CHECK1 INSTALL1 START1 VERIFY1 CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 save2 +base@2 +prod@2
+        no node, and nothing new later       | 1=a,x | unreachable 2=a,x | CHECK1 INSTALL1 START1 VERIFY1 save2 +2
+        no node, and a change later          | 1=a,x | unreachable VERIFY:2=a,y | CHECK1 INSTALL1 START1 VERIFY1 CHECK2 SPLAY2 INSTALL2 STOP2 START2 VERIFY2 save2 +2
         """)
     void theFirstStart(String name, String cached, String events, String expected) {
         var machine = new RunStateMachine(
@@ -88,31 +91,32 @@ final class RunStateMachineTest {
     }
 
     /**
-     * {@code 2=a,y#7} is a read with the values of roll-out 7, whose stable layers are a and x. {@code +#7} confirms that roll-out, and
-     * {@code -#7} rejects it. {@code rejected7} and {@code over7} are verdicts of the cluster. Each case begins with roll-out 7 on trial.
+     * {@code 2=a,y#} is a read with the values of a roll-out, whose stable layers are a and x. {@code ok} and {@code bad} report a check.
+     * {@code 3=a,x~} stands in for rejected values that a node of 1.0 still serves. Each case begins with a roll-out on trial.
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        each passed probe confirms          | RESTART | tick tick | PROBE2 +#7 PROBE2 +#7
-        a crash rejects and exits           | RESTART | tick PROBE:exit3 | PROBE2 -#7 -prod@2 exit3
-        so does a crash after a reload      | RELOAD_FILE | tick PROBE:exit3 | PROBE2 -#7 -prod@2 exit3
-        so does a crash before a change     | RESTART | 3=b,y#7#8 SPLAY:exit3 | CHECK3 SPLAY3 -#7 -prod@2 exit3
+        each passed probe confirms          | RESTART | tick tick | PROBE2 ok PROBE2 ok
+        a crash rejects and exits           | RESTART | tick PROBE:exit3 | PROBE2 -2 exit3
+        so does a crash after a reload      | RELOAD_FILE | tick PROBE:exit3 | PROBE2 -2 exit3
+        so does a crash before a change     | RESTART | 3=b,y# SPLAY:exit3 | CHECK3 SPLAY3 -2 exit3
         a job may end with 0                | RESTART | tick PROBE:exit0 | PROBE2 exit0
-        failures must be consecutive        | RESTART | unready unready tick unready unready | PROBE2 PROBE2 PROBE2 +#7 PROBE2 PROBE2
-        three failures restore by a restart | RESTART | unready unready unready tick 3=a,x | PROBE2 PROBE2 PROBE2 -#7 -prod@2 CHECK0 INSTALL0 STOP0 START0 VERIFY0 save3 +prod@3
-        or by a reload                      | RELOAD_FILE | unready unready unready | PROBE2 PROBE2 PROBE2 -#7 -prod@2 CHECK0 INSTALL0 RELOAD0 VERIFY0
-        or once the roll-out has stopped    | RELOAD_FROM_PARLEY | unready unready unready 3=a,x | PROBE2 PROBE2 PROBE2 -#7 -prod@2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save3 +prod@3
-        the cluster's verdict restores too  | RESTART | rejected7 | -prod@2 CHECK0 INSTALL0 STOP0 START0 VERIFY0
-        a finished value is cached          | RESTART | 3=a,y tick | save3 +base@3 +prod@3
-        a trial that is over needs no probe | RESTART | tick over7 tick | PROBE2 +#7
+        failures must be consecutive        | RESTART | unready unready tick unready unready | PROBE2 bad PROBE2 bad PROBE2 ok PROBE2 bad PROBE2 bad
+        three failures restore by a restart | RESTART | unready unready unready tick 3=a,x | PROBE2 bad PROBE2 bad PROBE2 bad -2 CHECK0 INSTALL0 STOP0 START0 VERIFY0 save3 +3
+        or by a reload                      | RELOAD_FILE | unready unready unready | PROBE2 bad PROBE2 bad PROBE2 bad -2 CHECK0 INSTALL0 RELOAD0 VERIFY0
+        or once the roll-out has stopped    | RELOAD_FROM_PARLEY | unready unready unready 3=a,x | PROBE2 bad PROBE2 bad PROBE2 bad -2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save3 +3
+        the cluster's verdict restores too  | RESTART | 3=a,x | CHECK3 SPLAY3 INSTALL3 STOP3 START3 VERIFY3 save3 +3
+        Spring is not reloaded in vain      | RELOAD_FROM_PARLEY | 3=a,x~ tick 4=a,x | CHECK4 INSTALL4 RELOAD4 VERIFY4 save4 +4
+        a finished value is cached          | RESTART | 3=a,y tick | save3 +3
+        a trial that is over needs no probe | RESTART | tick 3=a,y tick | PROBE2 ok save3 +3
         an aborted value is no fallback     | RELOAD_FILE | 3=a,x VERIFY:fails | CHECK3 INSTALL3 RELOAD3 VERIFY3 exit1
-        an early failure blames the new one | RESTART | 3=b,y#7#8 CHECK:fails tick | CHECK3 -#8 -base@3 PROBE2 +#7
-        a late failure blames both          | RELOAD_FILE | 3=b,y#7#8 tick PROBE:exit3 | CHECK3 INSTALL3 RELOAD3 VERIFY3 save0 +base@3 +#7 +#8 PROBE3 -#7 -#8 -base@3 -prod@3 exit3
-        an untried one is not judged        | RELOAD_FILE | rejected7 3=b,y#7#8 tick | -prod@2 CHECK0 INSTALL0 RELOAD0 VERIFY0 save0
+        an early failure blames the new one | RESTART | 3=b,y# CHECK:fails tick | CHECK3 -3 PROBE2 ok
+        a late failure blames both          | RELOAD_FILE | 3=b,y# tick PROBE:exit3 | CHECK3 INSTALL3 RELOAD3 VERIFY3 save0 +3 ok PROBE3 -3 exit3
+        an untried one is not judged        | RELOAD_FILE | unready unready tick PROBE:3=b,y#:fails tick | PROBE2 bad PROBE2 bad PROBE2 bad -2 CHECK0 INSTALL0 RELOAD0 VERIFY0
         """)
     void aValueOnTrial(String name, UpdateMode mode, String events, String expected) {
         var machine = new RunStateMachine(mode, true, Optional.empty());
-        assertTrue(play(machine, "1=a,x 2=a,y#7").endsWith("VERIFY2 save0 +prod@2 +#7"));
+        assertTrue(play(machine, "1=a,x 2=a,y#").endsWith("VERIFY2 save0 +2 ok"));
 
         assertEquals(expected, play(machine, events));
     }
@@ -120,12 +124,12 @@ final class RunStateMachineTest {
     /** The entry K is a name that {@code --restart-on-removal} tracks. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        a new roll-out gets a new attempt  | 2=a,y#7 CHECK:fails 3=a,y#8 4=a,y | CHECK2 -#7 -prod@2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save0 +base@3 +prod@3 +#8 save4 +base@4 +prod@4
-        a hidden value is not blamed       | 2=a1,x#7 tick tick PROBE:exit3 | save0 +base@2 PROBE2 +#7 PROBE2 exit3
-        a full disk is retried, not blamed | 2=a,y#7 INSTALL:blocked tick tick | CHECK2 INSTALL2 PROBE1 CHECK2 INSTALL2 RELOAD2 VERIFY2 save0 +prod@2 +#7 PROBE2 +#7
-        a stop ends the retries            | 2=a,y#7 INSTALL:blocked 3=a,x tick | CHECK2 INSTALL2 save3 +prod@3
-        a removed name restarts            | 2=a,xK#7 3=a,x | CHECK2 INSTALL2 RELOAD2 VERIFY2 save0 +prod@2 +#7 CHECK3 SPLAY3 INSTALL3 STOP3 START3 VERIFY3 save3 +prod@3
-        also after a failed reload         | 2=a,xK#7 RELOAD:fails | CHECK2 INSTALL2 RELOAD2 -#7 -prod@2 INSTALL1 STOP1 START1 VERIFY1
+        a new roll-out gets a new attempt  | 2=a,y# CHECK:fails 3=a,y# 4=a,y | CHECK2 -2 CHECK3 INSTALL3 RELOAD3 VERIFY3 save0 +3 ok save4 +4
+        a hidden value is not blamed       | 2=a1,x# tick tick PROBE:exit3 | save0 +2 PROBE2 ok PROBE2 exit3
+        a full disk is retried, not blamed | 2=a,y# INSTALL:blocked tick tick | CHECK2 INSTALL2 PROBE1 CHECK2 INSTALL2 RELOAD2 VERIFY2 save0 +2 ok PROBE2 ok
+        a stop ends the retries            | 2=a,y# INSTALL:blocked 3=a,x tick | CHECK2 INSTALL2 save3 +3
+        a removed name restarts            | 2=a,xK# 3=a,x | CHECK2 INSTALL2 RELOAD2 VERIFY2 save0 +2 ok CHECK3 SPLAY3 INSTALL3 STOP3 START3 VERIFY3 save3 +3
+        also after a failed reload         | 2=a,xK# RELOAD:fails | CHECK2 INSTALL2 RELOAD2 -2 INSTALL1 STOP1 START1 VERIFY1
         """)
     void aRolloutReachesARunningProgram(String name, String events, String expected) {
         aRunningProgram(name, UpdateMode.RELOAD_FILE, events, expected);
@@ -133,11 +137,11 @@ final class RunStateMachineTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        a rejected value is not tried    |       | rejected7 2=a,y#7 tick | -prod@2 CHECK0 INSTALL0 START0 VERIFY0 save0 +base@2
-        a job confirms                   |       | 2=a,y#7 VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 save0 +base@2 +prod@2 +#7 exit0
-        a failed job does not run twice  |       | 2=a,y#7 VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -#7 -prod@2 exit3
-        an outdated cache is no excuse   | 1=a,y | 2=a,y#7 CHECK:fails | CHECK2 -#7 -prod@2 STOP0 CHECK0 INSTALL0 START0 VERIFY0 save0 +base@2
-        a full disk rejects nothing      |       | 2=a,y#7 INSTALL:blocked | CHECK2 INSTALL2 exit1
+        a rejected value is not tried    |       | 2=a,x~ tick | CHECK2 INSTALL2 START2 VERIFY2 save2 +2
+        a job confirms                   |       | 2=a,y# VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 save0 +2 ok exit0
+        a failed job does not run twice  |       | 2=a,y# VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -2 exit3
+        an outdated cache is no excuse   | 1=a,y | 2=a,y# CHECK:fails | CHECK2 -2 STOP0 CHECK0 INSTALL0 START0 VERIFY0 save0
+        a full disk rejects nothing      |       | 2=a,y# INSTALL:blocked | CHECK2 INSTALL2 exit1
         """)
     void theFirstStartDuringARollout(String name, String cached, String events, String expected) {
         theFirstStart(name, cached, events, expected);
@@ -149,23 +153,36 @@ final class RunStateMachineTest {
         play(machine, "1=a,w 2=a,x CHECK:fails");
 
         assertEquals(
-                "CHECK3 INSTALL3 RELOAD3 VERIFY3 +prod@3 +#7 -prod@3 CHECK1 INSTALL1 RELOAD1 VERIFY1",
-                play(machine, "3=a,y#7 rejected7"));
+                "CHECK3 INSTALL3 RELOAD3 VERIFY3 +3 ok PROBE3 bad PROBE3 bad PROBE3 bad -3 CHECK1 INSTALL1 RELOAD1 VERIFY1",
+                play(machine, "3=a,y# unready unready unready"));
     }
 
     @Test
     void onceRejectsButNeverRestarts() {
         var machine = new RunStateMachine(UpdateMode.RESTART, false, Optional.empty());
-        play(machine, "2=a,y#7 unready unready");
+        play(machine, "2=a,y# unready unready");
 
-        assertEquals("PROBE2 -#7 -prod@2", play(machine, "unready rejected7 tick"));
+        assertEquals("PROBE2 bad -2 leave", play(machine, "unready tick"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        the same values stay on trial | 3=a1,y# tick | save0 +3 PROBE3 ok
+        the roll-out has finished     | 3=a,y tick   | save3 +3 leave
+        the values have changed       | 3=b,y# tick  | leave
+        """)
+    void onceIsACanaryForAsLongAsItsValuesAreCurrent(String name, String events, String expected) {
+        var machine = new RunStateMachine(UpdateMode.RESTART, false, Optional.empty());
+        play(machine, "2=a,y#");
+
+        assertEquals(expected, play(machine, events));
     }
 
     @Test
     void onceIgnoresLaterReads() {
         var machine = new RunStateMachine(UpdateMode.RESTART, false, Optional.of(config("1=a,x")));
 
-        assertEquals("CHECK1 INSTALL1 START1 VERIFY1", play(machine, "unreachable VERIFY:2=a,y 3=a,z"));
+        assertEquals("CHECK1 INSTALL1 START1 VERIFY1 leave", play(machine, "unreachable VERIFY:2=a,y"));
     }
 
     /** Reads arrive at random moments. A program crashes on the entries z, and its check refuses the entries c. */
@@ -183,11 +200,11 @@ final class RunStateMachineTest {
         private final RunStateMachine machine;
         private final Deque<RunAction> actions = new ArrayDeque<>();
         private final List<ProgramConfig> reads = new ArrayList<>();
-        private final Map<String, ReportLayer> reports = new HashMap<>();
         private final Set<String> failedInputs = new HashSet<>();
-        private ProgramConfig installed = config("0=a,x");
+        private ProgramConfig installed = offered("0=a,x");
         private ProgramConfig loaded = installed;
         private ProgramConfig saved = installed;
+        private long reported;
 
         Simulation(UpdateMode mode, int seed) {
             this.random = new Random(seed);
@@ -207,13 +224,7 @@ final class RunStateMachineTest {
             ProgramConfig last = reads.getLast();
             assertTrue(loaded.looksLike(saved) && installed.looksLike(saved), seed);
             assertEquals(isGood(last), last.layers().equals(saved.layers()), seed);
-            for (String layer : List.of("base", "prod")) {
-                assertEquals(
-                        differsFromSaved(last, layer),
-                        reports.get(layer).rejection().isPresent(),
-                        seed);
-                assertTrue(reports.get(layer).revision() >= lastChangeOf(layer), seed);
-            }
+            assertEquals(last.revision(), reported, seed);
         }
 
         private void carryOut(RunAction action) {
@@ -225,14 +236,17 @@ final class RunStateMachineTest {
                     }
                     actions.addAll(machine.stepEnded(result));
                 }
-                case ReportLayer report -> {
-                    ProgramConfig read = reads.get((int) report.revision());
-                    assertEquals(
-                            differsFromSaved(read, report.prefix()),
-                            report.rejection().isPresent(),
-                            seed);
-                    assertTrue(report.rejection().isEmpty() || !isGood(read), seed);
-                    reports.put(report.prefix(), report);
+                case ReportApplied applied -> {
+                    assertTrue(loaded.looksLike(applied.config()), seed);
+                    reported = applied.config().revision();
+                }
+                case ReportRejected rejected -> {
+                    assertFalse(isGood(rejected.config()), seed);
+                    reported = rejected.config().revision();
+                    if (reported < reads.getLast().revision()) {
+                        // The node responds to the rejection of an older read with the current values.
+                        actions.addAll(machine.configRead(reads.getLast()));
+                    }
                 }
                 case SaveConfig save -> {
                     assertTrue(isGood(save.config()) && loaded.looksLike(save.config()), seed);
@@ -264,28 +278,12 @@ final class RunStateMachineTest {
         private void readAtRandom() {
             String base = List.of("a", "a1", "b", "c", "").get(random.nextInt(5));
             String prod = List.of("x", "x1", "y", "z", "").get(random.nextInt(5));
-            read(config(reads.size() + "=" + base + "," + prod));
+            read(offered(reads.size() + "=" + base + "," + prod));
         }
 
         private void read(ProgramConfig config) {
             reads.add(config);
             actions.addAll(machine.configRead(config));
-        }
-
-        private boolean differsFromSaved(ProgramConfig config, String layer) {
-            return !entries(config, layer).equals(entries(saved, layer));
-        }
-
-        private int lastChangeOf(String layer) {
-            int at = reads.size() - 1;
-            while (at > 0 && entries(reads.get(at), layer).equals(entries(reads.get(at - 1), layer))) {
-                at--;
-            }
-            return at;
-        }
-
-        private static String entries(ProgramConfig config, String layer) {
-            return config.layers().getOrDefault(layer, "");
         }
 
         private static boolean isGood(ProgramConfig config) {
@@ -301,15 +299,20 @@ final class RunStateMachineTest {
         while (!actions.isEmpty() || !events.isEmpty()) {
             switch (actions.poll()) {
                 case null -> actions.addAll(deliver(machine, events.remove()));
-                case ConfirmRollout confirm -> words.add("+#" + confirm.rollout());
-                case RejectRollout reject -> words.add("-#" + reject.rollout());
+                case ReportApplied applied -> {
+                    if (applied.config().version().isPresent()) {
+                        words.add("+" + applied.config().revision());
+                    }
+                }
+                case ReportRejected rejected ->
+                    words.add("-" + rejected.config().revision());
+                case ReportCheck check -> words.add(check.passed() ? "ok" : "bad");
+                case StopFollowing stop -> words.add("leave");
                 case PerformStep perform -> {
                     words.add(perform.step().name() + perform.config().revision());
                     boolean isScripted = !events.isEmpty() && events.peek().startsWith(perform.step() + ":");
-                    actions.addAll(endStep(machine, isScripted ? events.remove().replaceFirst(".*:", "") : ""));
+                    actions.addAll(endStep(machine, isScripted ? events.remove().replaceFirst(".*?:", "") : ""));
                 }
-                case ReportLayer report ->
-                    words.add((report.rejection().isPresent() ? "-" : "+") + report.prefix() + "@" + report.revision());
                 case SaveConfig save -> words.add("save" + save.config().revision());
                 case ExitRun exit -> words.add("exit" + exit.exitCode());
                 case LogLine line -> {}
@@ -322,9 +325,7 @@ final class RunStateMachineTest {
         return switch (event) {
             case "unreachable" -> machine.nodesUnreachable("down");
             case "tick" -> machine.tick();
-            case "rejected7" -> machine.trialEnded(new TrialVerdict(7, Optional.of("killed")));
-            case "over7" -> machine.trialEnded(new TrialVerdict(7, Optional.empty()));
-            default -> machine.configRead(config(event));
+            default -> machine.configRead(offered(event));
         };
     }
 
@@ -338,19 +339,22 @@ final class RunStateMachineTest {
         if (event.startsWith("exit")) {
             return machine.stepEnded(new ProgramEnded(Integer.parseInt(event.substring(4)), "ended"));
         }
-        if (!event.isEmpty()) {
-            assertEquals(List.of(), machine.configRead(config(event)));
+        if (event.isEmpty()) {
+            return machine.stepEnded(StepResult.SUCCEEDED);
         }
-        return machine.stepEnded(StepResult.SUCCEEDED);
+        String[] readAndResult = (event + ":").split(":", -1);
+        assertEquals(List.of(), machine.configRead(offered(readAndResult[0])));
+        return endStep(machine, readAndResult[1]);
+    }
+
+    private static ProgramConfig offered(String text) {
+        ProgramConfig read = config(text.replaceFirst("[#~]$", ""));
+        ProgramConfig config = text.endsWith("#") ? read.inRollout(config("0=a,x")) : read;
+        Origin origin = text.endsWith("~") ? Origin.SUBSTITUTE : Origin.POLL;
+        return config.offeredAs(new Version(origin, text, config.isStable(), 0, Map.of(), Set.of()));
     }
 
     private static ProgramConfig config(String text) {
-        List<String> words = List.of(text.split("#"));
-        if (words.size() > 1) {
-            Set<Long> rollouts =
-                    new TreeSet<>(words.stream().skip(1).map(Long::valueOf).toList());
-            return config(words.getFirst()).inRollouts(rollouts, config("0=a,x"));
-        }
         String[] parts = text.split("[=,]", -1);
         Map<String, String> layers = new HashMap<>(Map.of("base", parts[1], "prod", parts[2]));
         layers.values().removeIf(String::isEmpty);
@@ -363,7 +367,8 @@ final class RunStateMachineTest {
                         "",
                         List.of(),
                         Optional.empty(),
-                        text.contains("K") ? Set.of("K") : Set.of());
+                        text.contains("K") ? Set.of("K") : Set.of(),
+                        Set.of());
         return new ProgramConfig(Long.parseLong(parts[0]), layers, input, text);
     }
 }

@@ -182,15 +182,19 @@ public final class Endpoint implements SharedJson {
             return new NodeRequest(nodes, method, path, body, headers, answersWithin)
                     .fetch(terminal, () -> withProof(terminal, Map.of()));
         } catch (CommandFailure failure) {
-            boolean loginEnded = failure.status() == 401
-                    && !headers.containsKey("Authorization")
-                    && savedLogins(terminal.environment())
-                            .filter(logins -> !logins.headers(nodes).isEmpty())
-                            .isPresent();
-            throw loginEnded
-                    ? failure.withMessage("Your sign-in has expired or was revoked; run parley login. (HTTP 401)")
-                    : failure;
+            throw headers.containsKey("Authorization") ? failure : withLoginAdvice(terminal, nodes, failure);
         }
+    }
+
+    /** Explains a 401 to a user whose token comes from {@code parley login}. */
+    public static CommandFailure withLoginAdvice(Terminal terminal, List<NodeUrl> nodes, CommandFailure failure) {
+        boolean loginEnded = failure.status() == 401
+                && savedLogins(terminal.environment())
+                        .filter(logins -> !logins.headers(nodes).isEmpty())
+                        .isPresent();
+        return loginEnded
+                ? failure.withMessage("Your sign-in has expired or was revoked; run parley login. (HTTP 401)")
+                : failure;
     }
 
     /** Access to the nodes for leases, locks and streams. Use {@link FailureMessages} to report its failures. */

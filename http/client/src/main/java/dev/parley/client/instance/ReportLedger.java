@@ -1,4 +1,4 @@
-package dev.parley.client.config;
+package dev.parley.client.instance;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Combines the verdicts of a client's bindings into one report for each scope.
@@ -20,6 +22,10 @@ import java.util.TreeSet;
  */
 public final class ReportLedger {
     private final Map<String, Map<Account, Verdict>> verdictsByScope = new HashMap<>();
+    private final Set<Account> openAccounts = new HashSet<>();
+
+    /** Held while a report is sent, so that one binding's older "applied" cannot overtake another binding's rejection. */
+    private final Object sending = new Object();
 
     /**
      * @param version of the scope's entries at that revision
@@ -38,8 +44,10 @@ public final class ReportLedger {
     }
 
     /** @param subject what is bound, and to which type */
-    public Account open(String subject) {
-        return new Account(subject);
+    public synchronized Account open(String subject) {
+        Account account = new Account(subject);
+        openAccounts.add(account);
+        return account;
     }
 
     /** The verdicts of one binding. */
@@ -77,6 +85,26 @@ public final class ReportLedger {
             }
         }
 
+        /** Sends the reports that this binding owes. If {@code send} throws, the rest are still owed. */
+        public void flush(BiConsumer<String, Verdict> send) {
+            for (String scope : unsent()) {
+                synchronized (sending) {
+                    report(scope).ifPresent(verdict -> send.accept(scope, verdict));
+                }
+                markSent(scope);
+            }
+        }
+
+        /** Whether other bindings report under the same name, or have left a rejection behind. */
+        public boolean isShared() {
+            synchronized (ReportLedger.this) {
+                return Stream.concat(
+                                openAccounts.stream(),
+                                verdictsByScope.values().stream().flatMap(verdicts -> verdicts.keySet().stream()))
+                        .anyMatch(account -> account != this);
+            }
+        }
+
         public void markSent(String scope) {
             synchronized (ReportLedger.this) {
                 unsent.remove(scope);
@@ -87,6 +115,7 @@ public final class ReportLedger {
         public void close() {
             synchronized (ReportLedger.this) {
                 closed = true;
+                openAccounts.remove(this);
                 verdictsByScope.forEach((scope, verdicts) -> {
                     Verdict own = verdicts.get(this);
                     if (own != null && own.rejection().isEmpty()) {

@@ -1,9 +1,9 @@
-package dev.parley.client.config;
+package dev.parley.client.instance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.parley.client.config.ReportLedger.Account;
-import dev.parley.client.config.ReportLedger.Verdict;
+import dev.parley.client.instance.ReportLedger.Account;
+import dev.parley.client.instance.ReportLedger.Verdict;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

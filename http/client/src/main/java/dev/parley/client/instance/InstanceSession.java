@@ -1,0 +1,310 @@
+package dev.parley.client.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.client.instance.ReportLedger.Account;
+import dev.parley.client.instance.Version.Origin;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the requests of an {@link InstanceMachine} on a thread of its own, so that an outage never delays the program's recovery. It keeps
+ * retrying until it is closed. Thread-safe; no lock is held during a request.
+ */
+public final class InstanceSession<T extends InstanceConfig> {
+    /** How long a poll waits for a check before it says {@code trying}. The node is more patient than this. */
+    private static final Duration CHECK_GRACE = Duration.ofSeconds(5);
+
+    /** Prevents a busy loop behind a proxy that answers a long poll at once. */
+    private static final Duration POLL_SPACING = Duration.ofMillis(500);
+
+    /** How long closing waits for a {@code leaving} that no roll-out depends on. */
+    private static final Duration FAREWELL_TIMEOUT = Duration.ofMillis(300);
+
+    public static final Duration FOREVER = Duration.ofDays(36_500);
+    private static final int REASON_CHARS_MAX = 1_000;
+
+    /** Values for the program to try. */
+    public record Offer<T>(Version version, T config) {}
+
+    /**
+     * @param client the instance's name and labels, separated by commas
+     * @param longPoll how long a node may hold a poll
+     * @param cachedLayers of the configuration that the program falls back to at the start
+     * @param inherited what {@link #undelivered} returned in an earlier process
+     * @param account shared with the other sessions under this name
+     */
+    public record Setup(
+            String client, Duration longPoll, Map<String, String> cachedLayers, JsonNode inherited, Account account) {
+        public Setup(String client, Duration longPoll, Map<String, String> cachedLayers, JsonNode inherited) {
+            this(client, longPoll, cachedLayers, inherited, new ReportLedger().open(""));
+        }
+
+        public Setup(String client, Duration longPoll, Map<String, String> cachedLayers, Account account) {
+            this(client, longPoll, cachedLayers, MissingNode.getInstance(), account);
+        }
+    }
+
+    /** Identifies this process, so that the cluster notices when the instance restarts without having left. */
+    private final String session = UUID.randomUUID().toString();
+
+    private final InstanceSource<T> source;
+    private final Duration longPoll;
+    private final Runnable listener;
+    private final InstanceMachine machine;
+    private final LegacyReports legacy;
+
+    private @Nullable Thread thread;
+    private @Nullable Poll waiting;
+    private @Nullable Offer<T> offer;
+    private @Nullable RuntimeException failure;
+    private boolean isCancelled;
+    private boolean isClosed;
+
+    /** @param listener runs after every change of this session's state, and must not block */
+    public InstanceSession(InstanceSource<T> source, Setup setup, Runnable listener) {
+        this.source = source;
+        this.longPoll = setup.longPoll();
+        this.listener = listener;
+        machine = new InstanceMachine(StoredRejections.decode(setup.inherited()));
+        legacy = new LegacyReports(source, setup.client(), session, setup.account(), setup.cachedLayers());
+    }
+
+    /** @param follows false to stop after the first values, and report nothing */
+    public synchronized void start(String threadName, boolean follows) {
+        thread = new Thread(() -> run(follows), threadName);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    public synchronized boolean hasOffer() {
+        return offer != null;
+    }
+
+    /** The newest values since the last call. */
+    public synchronized Optional<Offer<T>> take() {
+        Optional<Offer<T>> taken = Optional.ofNullable(offer);
+        offer = null;
+        return taken;
+    }
+
+    /** Why the last request failed, if it did. */
+    public synchronized Optional<RuntimeException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    public synchronized boolean isOnTrial() {
+        return machine.isOnTrial();
+    }
+
+    public synchronized boolean needsCheck() {
+        return machine.needsCheck();
+    }
+
+    public synchronized void accepted(Version version) {
+        machine.accepted(version);
+        changed();
+    }
+
+    public synchronized void checked(Version version, boolean passed) {
+        machine.checked(version, passed);
+        changed();
+    }
+
+    /** The caller must discard newer values that it has taken. The response to the rejection brings the current ones. */
+    public synchronized void rejected(Version version, String reason) {
+        int end = Math.min(reason.length(), REASON_CHARS_MAX);
+        boolean splitsPair = end < reason.length() && Character.isLowSurrogate(reason.charAt(end));
+        if (machine.rejected(version, reason.substring(0, splitsPair ? end - 1 : end))) {
+            offer = null;
+            changed();
+        }
+    }
+
+    /** Announces an orderly stop, so that the next start does not look like the recovery from a crash. */
+    public synchronized void leave() {
+        machine.leave();
+        changed();
+    }
+
+    /** The rejections of roll-outs that no node has confirmed, as a JSON array. */
+    public synchronized JsonNode undelivered() {
+        return StoredRejections.encode(machine.undelivered());
+    }
+
+    /**
+     * Leaves, waits for the last reports, and stops the thread.
+     *
+     * @return false if a report that matters was not delivered
+     */
+    public synchronized boolean close(Duration timeout) {
+        leave();
+        // A program that is stopping often interrupts its threads.
+        boolean isInterrupted = Thread.interrupted();
+        try {
+            await(() -> isClosed || !machine.owesReport(), timeout);
+            await(() -> isClosed || failure != null || machine.next().isEmpty(), FAREWELL_TIMEOUT);
+        } catch (InterruptedException again) {
+            isInterrupted = true;
+        }
+        boolean isComplete = isClosed || !machine.owesReport();
+        isClosed = true;
+        cancel();
+        changed();
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return isComplete;
+    }
+
+    /** Waits for a condition, which is evaluated under this session's lock after each change. Returns false after the timeout. */
+    public synchronized boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (deadline - System.nanoTime() <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+        return true;
+    }
+
+    /** Makes {@link #await} evaluate its condition again. */
+    public synchronized void changed() {
+        if (waiting != null && machine.isOutdated(waiting)) {
+            cancel();
+        }
+        notifyAll();
+        listener.run();
+    }
+
+    private synchronized void cancel() {
+        if (thread != null && !isCancelled) {
+            isCancelled = true;
+            thread.interrupt();
+        }
+    }
+
+    private void run(boolean follows) {
+        try {
+            for (Optional<Poll> poll = awaitNext(); poll.isPresent(); poll = awaitNext()) {
+                long began = System.nanoTime();
+                try {
+                    PollResult<T> result = exchange(poll.get());
+                    if (succeeded(poll.get(), result, follows)) {
+                        source.recovered();
+                    }
+                    if (poll.get().waits() && result.offer().isEmpty()) {
+                        pause(poll.get(), POLL_SPACING.minusNanos(System.nanoTime() - began));
+                    }
+                } catch (RuntimeException thrown) {
+                    retryLater(poll.get(), thrown);
+                }
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** @return empty once the session is closed */
+    private synchronized Optional<Poll> awaitNext() throws InterruptedException {
+        await(() -> isClosed || machine.next().isPresent(), FOREVER);
+        await(() -> isClosed || !machine.needsCheck(), CHECK_GRACE);
+        Optional<Poll> next = isClosed ? Optional.empty() : machine.next();
+        waiting = next.filter(Poll::waits).orElse(null);
+        return next;
+    }
+
+    /** @param offer empty if the values have not changed */
+    private record PollResult<T>(String etag, Optional<Offer<T>> offer) {}
+
+    private PollResult<T> exchange(Poll poll) {
+        Version known = poll.version();
+        var unchanged = new PollResult<T>(known == null ? "" : known.etag, Optional.empty());
+        Optional<Poll> rest = legacy.report(poll);
+        if (rest.isEmpty()) {
+            return unchanged;
+        }
+        // After a failure the poll does not wait, so that the recovery shows at once.
+        boolean waits = rest.get().waits() && failure().isEmpty();
+        var request = new PollRequest(rest.get(), session, waits ? legacy.limit(longPoll) : Duration.ZERO);
+        PollReply<T> reply = source.poll(request);
+        if (reply.config().isEmpty() && !request.ignoresValues()) {
+            return reply.etag().isEmpty() ? unchanged : new PollResult<>(reply.etag(), Optional.empty());
+        }
+        boolean containsRejected = legacy.announce(poll, reply);
+        if (reply.config().isEmpty()) {
+            return unchanged;
+        }
+        T config = containsRejected ? source.readStable() : reply.config().get();
+        var version = new Version(
+                containsRejected ? Origin.SUBSTITUTE : reply.isLegacy() ? Origin.LEGACY : Origin.POLL,
+                reply.etag(),
+                containsRejected || reply.isStable(),
+                config.revision(),
+                config.layers(),
+                containsRejected ? Set.of() : reply.rollouts());
+        // A proxy may drop If-None-Match. An inherited rejection has no layers, and so is never the same.
+        if (known != null && isSame(known, version)) {
+            return unchanged;
+        }
+        legacy.received(version);
+        return new PollResult<>(reply.etag(), Optional.of(new Offer<>(version, config)));
+    }
+
+    private static boolean isSame(Version one, Version other) {
+        return one.etag.equals(other.etag)
+                && one.origin == other.origin
+                && one.layers.equals(other.layers)
+                && one.rollouts.equals(other.rollouts);
+    }
+
+    /** @return whether the previous request had failed */
+    private synchronized boolean succeeded(Poll poll, PollResult<T> result, boolean follows) {
+        endRequest();
+        Offer<T> received = result.offer().orElse(null);
+        if (received == null) {
+            machine.unchanged(poll, result.etag());
+        } else if (machine.received(poll, received.version(), received.config().overrides())) {
+            offer = received;
+        }
+        boolean hasRecovered = failure != null;
+        failure = null;
+        isClosed |= !follows;
+        changed();
+        return hasRecovered;
+    }
+
+    /** @return whether the request was cancelled */
+    private synchronized boolean endRequest() {
+        boolean wasCancelled = isCancelled;
+        waiting = null;
+        isCancelled = false;
+        Thread.interrupted(); // clears the interrupt of cancel()
+        return wasCancelled || isClosed;
+    }
+
+    private void retryLater(Poll poll, RuntimeException thrown) throws InterruptedException {
+        if (endRequest()) {
+            return;
+        }
+        Duration delay = source.failed(thrown);
+        synchronized (this) {
+            failure = thrown;
+            changed();
+            pause(poll, delay);
+            machine.expireCheck();
+            changed();
+        }
+    }
+
+    private void pause(Poll last, Duration delay) throws InterruptedException {
+        await(() -> isClosed || machine.isOutdated(last), delay);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.parley.client.instance;
+
+import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.instance.Poll.Verdict;
+import dev.parley.client.instance.Version.Origin;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A {@link Poll} as an HTTP request. */
+public final class PollRequest {
+    private static final String VERDICT = "Parley-Verdict";
+
+    private final Poll poll;
+    private final String session;
+    private final Duration hold;
+
+    PollRequest(Poll poll, String session, Duration hold) {
+        this.poll = poll;
+        this.session = session;
+        this.hold = hold;
+    }
+
+    /** How long the node may hold the request. */
+    public Duration hold() {
+        return hold;
+    }
+
+    /** Empty if the values are wanted in any case. */
+    public String etag() {
+        return poll.version() == null ? "" : poll.version().etag;
+    }
+
+    public boolean ignoresValues() {
+        return poll.verdict() == Verdict.LEAVING;
+    }
+
+    /** @param target the path and query of an application's read */
+    public ClientRequest to(String target) {
+        Map<String, String> headers = new TreeMap<>();
+        headers.put("Parley-Session", session);
+        headers.put(VERDICT, poll.verdict().name().toLowerCase(Locale.ROOT));
+        headers.put("If-None-Match", etag());
+        headers.put("Parley-Reason", ClientRequest.encode(poll.reason()));
+        headers.put("Parley-Overrides", String.join(",", poll.overrides()));
+        Version running = poll.running();
+        if (running != null && running.origin == Origin.POLL && poll.verdict() != Verdict.HEALTHY) {
+            headers.put("Parley-Running", running.etag);
+        }
+        if (!hold.isZero()) {
+            headers.put("Prefer", "wait=" + hold.toSeconds());
+        }
+        headers.values().removeIf(String::isEmpty);
+        return new ClientRequest("GET", target, headers, new byte[0], ClientRequest.Effect.READ);
+    }
+
+    /** The check is no longer fresh after a failover. The retry does not wait, so that the next check follows at once. */
+    public ClientRequest forRetry(ClientRequest request) {
+        return poll.needsFreshCheck() ? request.with(VERDICT, "trying").without("Prefer") : request;
+    }
+}

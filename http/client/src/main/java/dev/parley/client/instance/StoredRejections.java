@@ -1,0 +1,73 @@
+package dev.parley.client.instance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.client.instance.Version.Origin;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The JSON in which a process leaves its undelivered rejections of roll-outs to the next one. */
+final class StoredRejections {
+    private StoredRejections() {}
+
+    static JsonNode encode(List<Rejection> rejections) {
+        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        for (Rejection rejection : rejections) {
+            // The next process finds out by itself whether the stable values still fail.
+            if (!rejection.version().isStable) {
+                ObjectNode json = all.addObject().put("reason", rejection.reason());
+                write(rejection.version(), json.putObject("version"));
+                if (rejection.running() != null) {
+                    write(rejection.running(), json.putObject("running"));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static void write(Version version, ObjectNode json) {
+        json.put("etag", version.etag)
+                .put("legacy", version.origin != Origin.POLL)
+                .put("stable", version.isStable)
+                .put("revision", version.revision);
+        version.rollouts.forEach(json.putArray("rollouts")::add);
+    }
+
+    /** Also reads the format of 1.0, an object with a reason for each roll-out's id. Leaves out what is damaged. */
+    static List<Rejection> decode(JsonNode stored) {
+        List<Rejection> rejections = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> old : stored.properties()) {
+            if (old.getKey().matches("[0-9]{1,18}")) {
+                var version = new Version(Origin.LEGACY, "", false, 0, Map.of(), Set.of(Long.valueOf(old.getKey())));
+                rejections.add(new Rejection(version, null, old.getValue().asText()));
+            }
+        }
+        for (JsonNode json : stored) {
+            if (json.has("version")) {
+                Version version = read(json.path("version"));
+                Version running = json.has("running") ? read(json.path("running")) : null;
+                boolean isLate = json.path("version").equals(json.path("running"));
+                rejections.add(new Rejection(
+                        version, isLate ? version : running, json.path("reason").asText()));
+            }
+        }
+        return rejections;
+    }
+
+    private static Version read(JsonNode json) {
+        Set<Long> rollouts = new HashSet<>();
+        json.path("rollouts").forEach(id -> rollouts.add(id.asLong()));
+        return new Version(
+                json.path("legacy").asBoolean() ? Origin.LEGACY : Origin.POLL,
+                json.path("etag").asText().replaceAll("[^!-~]", ""),
+                json.path("stable").asBoolean(),
+                json.path("revision").asLong(),
+                Map.of(),
+                rollouts);
+    }
+}
