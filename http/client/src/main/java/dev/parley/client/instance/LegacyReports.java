@@ -83,13 +83,21 @@ final class LegacyReports {
         } else if (version != null && poll.verdict() != Verdict.TRYING && !poll.waits()) {
             recordLayers(poll, version, sendsAcks);
         }
-        account.flush(this::acknowledge);
-
-        if (poll.verdict() == Verdict.LEAVING) {
-            return isLegacy ? Optional.empty() : Optional.of(poll);
+        // The node derives acks from every rejection in a poll. Those from here correct them, and so wait for the next
+        // call.
+        if (isLegacy || poll.verdict() != Verdict.REJECTED || poll.waits()) {
+            account.flush(this::acknowledge);
         }
-        if (!sendsAcks) {
-            return Optional.of(poll);
+
+        if (!isLegacy) {
+            boolean hidesVerdict = sendsAcks && poll.verdict() == Verdict.HEALTHY;
+            return Optional.of(
+                    hidesVerdict
+                            ? new Poll(Verdict.TRYING, version, version, "", poll.overrides(), poll.waits())
+                            : poll);
+        }
+        if (poll.verdict() == Verdict.LEAVING) {
+            return Optional.empty();
         }
         Version known = mustReadAgain ? null : version;
         return Optional.of(new Poll(Verdict.TRYING, known, null, "", poll.overrides(), poll.waits() && known != null));

@@ -12,6 +12,9 @@ import java.util.TreeMap;
 public final class PollRequest {
     private static final String VERDICT = "Parley-Verdict";
 
+    /** A proxy that refused a longer header would hold up the rejection, and with it all later changes. */
+    private static final int REASON_BYTES_MAX = 4_000;
+
     private final Poll poll;
     private final String session;
     private final Duration hold;
@@ -42,10 +45,10 @@ public final class PollRequest {
         headers.put("Parley-Session", session);
         headers.put(VERDICT, poll.verdict().name().toLowerCase(Locale.ROOT));
         headers.put("If-None-Match", etag());
-        headers.put("Parley-Reason", ClientRequest.encode(poll.reason()));
+        headers.put("Parley-Reason", encodeReason(poll.reason()));
         headers.put("Parley-Overrides", String.join(",", poll.overrides()));
         Version running = poll.running();
-        if (running != null && running.origin == Origin.POLL && poll.verdict() != Verdict.HEALTHY) {
+        if (running != null && running.origin == Origin.POLL) {
             headers.put("Parley-Running", running.etag);
         }
         if (!hold.isZero()) {
@@ -53,6 +56,11 @@ public final class PollRequest {
         }
         headers.values().removeIf(String::isEmpty);
         return new ClientRequest("GET", target, headers, new byte[0], ClientRequest.Effect.READ);
+    }
+
+    private static String encodeReason(String reason) {
+        String encoded = ClientRequest.encode(reason);
+        return encoded.length() <= REASON_BYTES_MAX ? encoded : encodeReason(reason.substring(0, reason.length() / 2));
     }
 
     /** The check is no longer fresh after a failover. The retry does not wait, so that the next check follows at once. */

@@ -151,7 +151,7 @@ class InstanceSessionTest {
         session.checked(first, false);
 
         Version second = runWell();
-        expect("healthy new7");
+        expect("healthy new7 running new7");
         session.rejected(second, "failed");
 
         expect("rejected new7 running new7");
@@ -162,7 +162,7 @@ class InstanceSessionTest {
         current = upgraded(7, false);
         start("[]");
         Version version = runWell();
-        expect("healthy new7");
+        expect("healthy new7 running new7");
         current = legacy(9, 7L, 9L);
 
         session.rejected(version, "failed");
@@ -177,7 +177,7 @@ class InstanceSessionTest {
         current = upgraded(5, true);
         start("[]");
         runWell();
-        expect("healthy new5");
+        expect("healthy new5 running new5");
         current = upgraded(7, false);
         Version bad = offered();
         isDown = true;

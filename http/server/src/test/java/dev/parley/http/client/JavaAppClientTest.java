@@ -12,6 +12,7 @@ import dev.parley.client.ClientSettings;
 import dev.parley.client.ConfigBinding;
 import dev.parley.client.ParleyClient;
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.TestPorts;
 import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -82,6 +83,11 @@ class JavaAppClientTest {
         until(() -> submit(new MemberCommand.ClaimLeadership("n1", new UUID(4, 4))) instanceof Outcome.Done);
         try (StateView view = server.node().replica().view().orElseThrow()) {
             long epoch = Leadership.in(view).orElseThrow().epoch();
+            if (formatLevel == LEVEL_OF_1_0) {
+                // This member holds the upgrade back. It never votes, so changes ask for a quorum of one.
+                String url = "http://127.0.0.1:" + TestPorts.free(1);
+                submit(new MemberCommand.RegisterMember("n2", new UUID(5, 5), url, formatLevel));
+            }
             submit(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
             submit(new LeaderCommand.Tick(epoch, System.currentTimeMillis()));
         }
@@ -112,7 +118,7 @@ class JavaAppClientTest {
     }
 
     private static long put(String path, String json) {
-        HttpReply reply = server.put("/v1/config/" + path, json);
+        HttpReply reply = server.put("/v1/config/" + path + "?quorum=1", json);
         assertTrue(reply.status() < 300, reply::toString);
         return reply.revision();
     }
@@ -167,13 +173,13 @@ class JavaAppClientTest {
             awaitReport(
                     "merged/_base/",
                     "applied",
-                    server.delete("/v1/config/merged/_base/db/timeout").revision());
+                    server.delete("/v1/config/merged/_base/db/timeout?quorum=1").revision());
             assertEquals(prod, reports("merged").get("merged/prod/"));
 
             awaitReport(
                     "merged/prod/",
                     "applied",
-                    server.delete("/v1/config/merged/prod/db.max-size").revision());
+                    server.delete("/v1/config/merged/prod/db.max-size?quorum=1").revision());
             assertEquals(new Pool(11, Optional.empty()), pool.get());
         }
     }
@@ -230,7 +236,7 @@ class JavaAppClientTest {
 
     private static String rollOut(String path, String json) {
         HttpReply begun = server.post(
-                "/v1/config-rollouts",
+                "/v1/config-rollouts?quorum=1",
                 "{\"changes\":[{\"path\":\"%s\",\"value\":%s}],\"stages\":[{\"labels\":\"zone=a\",\"for\":\"1h\"}]}"
                         .formatted(path, json));
         assertEquals(201, begun.status(), begun::toString);
@@ -251,6 +257,7 @@ class JavaAppClientTest {
                 assertEquals(
                         "rejected",
                         reports("two").get("two/prod/").get("status").asText());
+                until(() -> server.get("/v1/config-instances/two").body().contains("\"state\":\"rejected\""));
                 awaitReport("two/prod/", "applied", put("two/prod/db/max-size", "30"));
                 assertEquals(List.of(30, "info"), List.of(pool.get().maxSize(), level.get()));
             }
@@ -517,6 +524,8 @@ class JavaAppClientTest {
         String plan = """
                 {"changes":[{"path":"%s/prod/db/max-size","value":%d}],
                  "stages":[{"labels":"zone=a","for":"1h"}],"stop_when":{"rejected":2}}""".formatted(application, maxSize);
-        return server.post("/v1/config-rollouts", plan).header("Location").orElseThrow();
+        return server.post("/v1/config-rollouts?quorum=1", plan)
+                .header("Location")
+                .orElseThrow();
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.TestPorts;
@@ -84,6 +85,11 @@ final class RunLoopTest {
         await(() -> submit(new MemberCommand.ClaimLeadership("n1", new UUID(4, 4))), Outcome.Done.class::isInstance);
         try (StateView view = server.node().replica().view().orElseThrow()) {
             long epoch = Leadership.in(view).orElseThrow().epoch();
+            if (formatLevel == LEVEL_OF_1_0) {
+                // This member holds the upgrade back. It never votes, so changes ask for a quorum of one.
+                String url = "http://127.0.0.1:" + TestPorts.free(1);
+                submit(new MemberCommand.RegisterMember("n2", new UUID(5, 5), url, formatLevel));
+            }
             submit(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel));
             submit(new LeaderCommand.Tick(epoch, System.currentTimeMillis()));
         }
@@ -113,7 +119,7 @@ final class RunLoopTest {
             awaitReport(client, "orders/prod/", "applied", 0);
         }
 
-        String otherLayer = beginRollout("orders/_base/db/pool", "11");
+        String otherLayer = beginRollout("orders/_base/colour", "1");
         await(() -> server.get(otherLayer).json().toString(), json -> json.contains("\"status\":\"applied\""));
         String fatal = beginRollout("orders/prod/db/pool", "5000");
 
@@ -122,7 +128,7 @@ final class RunLoopTest {
         String reason = stopped.path("reason").asText();
         assertTrue(reason.matches("web-1 rejected it: exit code 1 after \\d+\\.\\d s"), reason);
         awaitReport("web-1", "orders/prod/", "applied", 0);
-        await(() -> lines("web-1"), List.of("20", "5000", "20")::equals);
+        await(() -> lines("web-1"), List.of("20", "20", "5000", "20")::equals);
         assertEquals(List.of("20"), lines("web-2"));
         assertEquals(List.of("20"), lines("web-3"));
         assertEquals("running", state(server.get(otherLayer).json()));
@@ -178,9 +184,10 @@ final class RunLoopTest {
     @Test
     void aOneOffCommandGetsTheStableValueAndItsFailureStopsNothing() throws Exception {
         set("oneoff/prod/db/pool", "20");
-        String rollout =
-                server.post("/v1/config-rollouts", """
-                {"changes":[{"path":"oneoff/prod/db/pool","value":30}],"stages":[{"percent":100,"for":"1h"}]}""").header("Location").orElseThrow();
+        String rollout = server.post("/v1/config-rollouts?quorum=1", """
+                {"changes":[{"path":"oneoff/prod/db/pool","value":30}],"stages":[{"percent":100,"for":"1h"}]}""")
+                .header("Location")
+                .orElseThrow();
 
         TestRun run = run(node(), "echo $DB_POOL >\"$DIR/got\"; exit 4", "oneoff", "--once");
 
@@ -464,9 +471,11 @@ final class RunLoopTest {
     private void passOn(HttpExchange exchange) throws IOException {
         proxiedMethods.add(exchange.getRequestMethod());
         byte[] body = exchange.getRequestBody().readAllBytes();
-        String[] headers = exchange.getRequestHeaders().entrySet().stream()
-                .filter(header -> header.getKey().matches("(?i)parley-.*|if-none-match"))
-                .map(header -> header.getKey() + ": " + header.getValue().getFirst())
+        Headers received = exchange.getRequestHeaders();
+        String[] headers = Stream.of(
+                        "If-None-Match", "Parley-Session", "Parley-Verdict", "Parley-Running", "Parley-Reason")
+                .filter(received::containsKey)
+                .map(name -> name + ": " + received.getFirst(name))
                 .toArray(String[]::new);
         HttpReply reply = server.send(
                 exchange.getRequestMethod(), exchange.getRequestURI().toString(), body, headers);
@@ -482,7 +491,7 @@ final class RunLoopTest {
     }
 
     private static long set(String path, String json) {
-        HttpReply reply = server.put("/v1/config/" + path, json);
+        HttpReply reply = server.put("/v1/config/" + path + "?quorum=1", json);
         assertTrue(reply.status() < 300, reply::toString);
         return reply.revision();
     }
@@ -493,7 +502,7 @@ final class RunLoopTest {
     }
 
     private static String beginRollout(String path, String json, int rejectionsToStop) {
-        HttpReply begun = server.post("/v1/config-rollouts", """
+        HttpReply begun = server.post("/v1/config-rollouts?quorum=1", """
                 {"changes":[{"path":"%s","value":%s}],"stages":[{"labels":"zone=a","for":"1h"}],
                  "stop_when":{"rejected":%d}}""".formatted(path, json, rejectionsToStop));
         return begun.header("Location").orElseThrow();
