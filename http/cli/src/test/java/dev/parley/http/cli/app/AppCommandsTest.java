@@ -106,14 +106,20 @@ final class AppCommandsTest {
     }
 
     @Test
-    void aPlanNamesTheUntriedTargetsOfARequiredRollout() {
-        admin("config protect --profile prod --staged --stage 1:1h");
+    void aRequiredRolloutNamesItsUntriedTargetsAndNeedsNoEmergency() {
+        admin("config protect --profile prod --staged --min-duration 1s --stage 1:1s");
         String untried = "no instance can try the change: shop/prod";
 
-        assertRefused("admin", "app delete shop", "--stage 1:1h, which is the default with --review");
+        assertRefused("admin", "app delete shop", "--stage 1:1s, which is the default with --review");
         assertTrue(admin("app delete shop --review --plan").contains(untried));
         assertFalse(admin("app delete shop --emergency now --plan").contains(untried));
-        node.run("admin", "app delete shop --review").assertFails(ExitCode.OK, untried);
+        var request = node.run("admin", "app delete shop --review");
+        request.assertFails(ExitCode.OK, untried);
+
+        String approved =
+                node.output("lead", "config review approve " + request.output().strip());
+        admin("config rollout watch " + approved.replaceAll(".* ", ""));
+        assertEquals("", admin("config list shop/"));
     }
 
     @Test

@@ -212,6 +212,7 @@ final class ProtectionCommandsTest {
 
     @Test
     void theSecretsOfALayerAreResealedInOneReview() {
+        node.output("admin", "config protect --profile prod --staged --stage 1:1h");
         var replica = node.server().node().replica();
         String oldKey = "1".repeat(64);
         try (TestServer before = TestServer.start(replica, SealingKeys.parse(List.of(oldKey)));
