@@ -58,15 +58,19 @@ def call(port: int, request: str, body: object = None) -> Any:
 
 
 class Instance:
-    """Applies every configuration at once, so each poll after the first says `healthy` about the newest ETag."""
+    """Applies every configuration at once, so each poll after the first says `healthy` about the newest ETag.
 
-    __slots__ = ('connection', 'has_values', 'poll', 'received', 'target')
+    Like Parley's own clients, it sends a new verdict without waiting, so that the response confirms the delivery.
+    """
+
+    __slots__ = ('connection', 'has_values', 'poll', 'received', 'report', 'target')
 
     def __init__(self, port: int, name: str, application: str, profile: str, wait_seconds: int) -> None:
         head = (f'GET /v1/config-apps/{application}?as=layers&secrets=open&profiles={profile}&client={name} HTTP/1.1\r\n'
                 f'Host: 127.0.0.1\r\nParley-Session: {uuid.uuid4()}\r\n')
         self.target, self.received, self.has_values = f'{application}/{profile}', b'', False
         self.poll = f'{head}Parley-Verdict: healthy\r\nPrefer: wait={wait_seconds}\r\nIf-None-Match: %s\r\n\r\n'.encode()
+        self.report = f'{head}Parley-Verdict: healthy\r\nIf-None-Match: %s\r\n\r\n'.encode()
         self.connection = socket.create_connection(('127.0.0.1', port))
         self.connection.sendall(f'{head}Parley-Verdict: trying\r\n\r\n'.encode())
 
@@ -87,7 +91,7 @@ class Instance:
         if not etag or data.find(b'\r\nParley-Stable: ', 0, body) < 0:
             sys.exit(f'an instance got an unexpected response: {data[:2000]!r}')
         self.received = b''
-        self.connection.sendall(self.poll % etag[1])
+        self.connection.sendall((self.poll if data.startswith(b'HTTP/1.1 304') else self.report) % etag[1])
         return data
 
 

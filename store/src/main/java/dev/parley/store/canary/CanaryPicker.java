@@ -69,12 +69,12 @@ public final class CanaryPicker {
         return this;
     }
 
-    /** As {@link #refill(Census)}, at the end of a stage, when it is known which instances have failed. */
-    CanaryPicker refill(Census census, StageEvidence evidence) {
+    /** Gives a stage that has ended without any instance a new canary for each target in which none has failed. */
+    CanaryPicker replaceCanaries(Census census, StageEvidence evidence) {
         if (isPartial()) {
             census.groups().stream()
                     .filter(group -> !evidence.of(group.target()).hasFailures())
-                    .forEach(this::fill);
+                    .forEach(group -> pickOne(group, candidate -> candidate.matches(stage())));
         }
         return this;
     }

@@ -18,6 +18,17 @@ final class GroupEvidence {
     /** The clients that have the value, or had it and did not leave in an orderly way. */
     private final Set<String> holders = new HashSet<>();
 
+    private final long canaryMillis;
+
+    /** Whether the cluster has picked one of the clients. */
+    private boolean hasPick;
+
+    /** The longest time for which one client has run the value. */
+    private long longestMillis;
+
+    /** The least time that one of the running clients still lacks as a canary. */
+    private long leastMissingMillis;
+
     private int withSessions;
     private int healthy;
     private int silent;
@@ -26,11 +37,18 @@ final class GroupEvidence {
     private int vanished;
     private int rejected;
 
+    /** @param canaryMillis for how long a target must run the value */
+    GroupEvidence(long canaryMillis) {
+        this.canaryMillis = canaryMillis;
+        this.leastMissingMillis = canaryMillis;
+    }
+
     /**
      * @param sessions those of the reader that belong to the group
      * @param isOverdue tests whether the cluster gives up on a session now
      */
-    void add(Reader reader, List<TrialSession> sessions, long due, Predicate<TrialSession> isOverdue) {
+    void add(
+            Reader reader, boolean isPicked, List<TrialSession> sessions, long due, Predicate<TrialSession> isOverdue) {
         withSessions += sessions.isEmpty() ? 0 : 1;
         if (sessions.isEmpty() || sessions.stream().anyMatch(session -> session.isOpen() || session.vanished())) {
             holders.add(reader.name());
@@ -50,6 +68,13 @@ final class GroupEvidence {
         overdue += isLate ? 1 : 0;
         vanished += isLate || sessions.stream().anyMatch(TrialSession::vanished) ? 1 : 0;
         coverage.add(reader, sessions);
+        hasPick |= isPicked;
+        var own = new StageCoverage();
+        own.add(reader, sessions);
+        longestMillis = Math.max(longestMillis, own.coveredMillis());
+        if (isHealthy) {
+            leastMissingMillis = Math.min(leastMissingMillis, own.missingMillis(canaryMillis));
+        }
     }
 
     boolean hasLostTooMany() {
@@ -91,12 +116,23 @@ final class GroupEvidence {
     }
 
     /**
+     * How much longer the group must run the value as a canary. A picked canary starts from the beginning, because a value may fail only after
+     * a while. If no canary ever stays that long, they have to run the value for twice the time in sum, so that the roll-out can still end.
+     */
+    long missingCanaryMillis() {
+        if (!hasPick || longestMillis >= canaryMillis) {
+            return coverage.missingMillis(canaryMillis);
+        }
+        return Math.min(leastMissingMillis, coverage.missingMillis(2 * canaryMillis));
+    }
+
+    /**
      * Whether the group has run the value for long enough.
      *
      * @param isStaged whether a protection insists on a canary, which one survivor among many vanished instances is not
      */
-    boolean hasTried(long requiredMillis, boolean isStaged) {
-        boolean hasRun = healthy > 0 ? missingMillis(requiredMillis) == 0 : coverage.coveredMillis() >= requiredMillis;
+    boolean hasTried(boolean isStaged) {
+        boolean hasRun = (healthy > 0 || coverage.coveredMillis() >= canaryMillis) && missingCanaryMillis() == 0;
         return hasRun && !hasLostTooMany() && (!isStaged || healthy >= vanished);
     }
 }

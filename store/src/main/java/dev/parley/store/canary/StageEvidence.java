@@ -3,6 +3,7 @@ package dev.parley.store.canary;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.Census;
 import dev.parley.store.rollout.PathTrail;
+import dev.parley.store.rollout.Pick;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.rollout.TrialSession;
 import dev.parley.store.rollout.TrialTiming;
@@ -27,13 +28,14 @@ final class StageEvidence {
     private final Rollout rollout;
     private final TrialTiming timing;
     private final long age;
+    private final long canaryMillis;
     private final List<PathTrail.Step> steps;
 
     /** The live instances that have the labels of the current stage, as far as the census names them. */
     private final Set<String> labelled = new HashSet<>();
 
     private final Map<String, GroupEvidence> byTarget = new HashMap<>();
-    private final GroupEvidence stage = new GroupEvidence();
+    private final GroupEvidence stage;
     private final List<Reader> vanished = new ArrayList<>();
     private int readers;
     private int silent;
@@ -42,6 +44,8 @@ final class StageEvidence {
     /** @param stopsEarly whether to stop reading at the first report that is still expected, which leaves the other figures incomplete */
     StageEvidence(MapView view, Rollout rollout, Census census, boolean stopsEarly) {
         this.rollout = rollout;
+        this.canaryMillis = rollout.plan().stages().getFirst().length().toMillis();
+        this.stage = new GroupEvidence(canaryMillis);
         this.timing = Rollouts.timing(view, rollout.id());
         this.age = ClusterClock.ageMillis(view);
         this.steps = rollout.passage().steps();
@@ -50,12 +54,12 @@ final class StageEvidence {
                 .filter(candidate -> candidate.matches(steps.size() - 1))
                 .forEach(candidate -> labelled.add(candidate.client()));
         Rollouts.readers(view, rollout.id(), reader -> {
-            add(reader);
+            add(reader, Pick.of(view, rollout.id(), reader.name()).isCanary());
             return !(stopsEarly && awaitsReport);
         });
     }
 
-    private void add(Reader reader) {
+    private void add(Reader reader, boolean isPicked) {
         readers++;
         silent += reader.sessions().isEmpty() && reader.said() == Said.NOTHING ? 1 : 0;
         if (reader.said() != Said.REJECTED) {
@@ -64,11 +68,11 @@ final class StageEvidence {
                 vanished.add(reader.mapSessions(session -> isOverdue(session) ? session.asVanished() : session));
             }
         }
-        sessionsByTarget(reader)
-                .forEach((target, sessions) -> byTarget.computeIfAbsent(target, absent -> new GroupEvidence())
-                        .add(reader, sessions, rollout.due(), this::isOverdue));
+        sessionsByTarget(reader).forEach((target, sessions) -> byTarget.computeIfAbsent(
+                        target, absent -> new GroupEvidence(canaryMillis))
+                .add(reader, isPicked, sessions, rollout.due(), this::isOverdue));
         if (isInStage(reader)) {
-            stage.add(reader, reader.sessions(), rollout.due(), this::isOverdue);
+            stage.add(reader, isPicked, reader.sessions(), rollout.due(), this::isOverdue);
         }
     }
 
@@ -118,7 +122,7 @@ final class StageEvidence {
     }
 
     GroupEvidence of(Target target) {
-        return byTarget.getOrDefault(target.name(), new GroupEvidence());
+        return byTarget.getOrDefault(target.name(), new GroupEvidence(canaryMillis));
     }
 
     boolean hasLostTooMany() {

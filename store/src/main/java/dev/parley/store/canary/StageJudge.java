@@ -100,8 +100,7 @@ public final class StageJudge {
         Stream.concat(census.groups().stream().map(Census.Group::target), Stream.of(Target.PATHS))
                 .forEach(target -> {
                     GroupEvidence own = evidence.of(target);
-                    if (own.hasTried(
-                            canaryMillis, target.hasLayers() ? rules.isStaged(target) : rules.hasStagedTarget())) {
+                    if (own.hasTried(target.hasLayers() ? rules.isStaged(target) : rules.hasStagedTarget())) {
                         tried.add(target.name());
                     }
                     if (own.hasFailures()) {
@@ -160,7 +159,7 @@ public final class StageJudge {
                         .anyMatch(group -> awaitsCanary(group, evidence.of(group.target()), picker))) {
             return Optional.of(StageDecision.WAIT);
         }
-        if (!picker.refill(census, evidence).picks().isEmpty()) {
+        if (!picker.replaceCanaries(census, evidence).picks().isEmpty()) {
             long missing = clients.missingMillis(rollout.currentStage().length().toMillis());
             return Optional.of(new Extend(Math.max(missing, Limits.STAGE_MIN.toMillis()), picker.picks()));
         }
@@ -242,7 +241,7 @@ public final class StageJudge {
         long missing = 0;
         for (Census.Group group : untested) {
             GroupEvidence own = evidence.of(group.target());
-            long remaining = own.missingMillis(canaryMillis);
+            long remaining = own.missingCanaryMillis();
             if (remaining > 0 && (own.hasHealthyClient() || own.hasStartingClient())) {
                 missing = Math.max(missing, remaining);
             } else if (own.hasStartingClient() || awaitsCanary(group, own, picker)) {

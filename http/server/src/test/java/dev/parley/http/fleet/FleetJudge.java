@@ -46,7 +46,7 @@ final class FleetJudge {
     /** The live instances whose programs would get the value, and which the cluster has had the time to notice. */
     private List<SimulatedInstance> capable(SimulatedChange change, Predicate<SimulatedInstance> selected) {
         return fleet.instances.stream()
-                .filter(instance -> instance.isAlive(fleet.now) && instance.arrivedAt < change.dueAt - 1)
+                .filter(instance -> instance.isAlive(fleet.now) && instance.wasConnectedBefore(change.dueAt - 1))
                 .filter(instance -> instance.isReachedBy(change) && selected.test(instance))
                 .toList();
     }
@@ -136,7 +136,18 @@ final class FleetJudge {
         int required = change.canarySeconds() - SLACK_SECONDS;
         List<Target> altered = alteredTargets(change);
         boolean concernsProtection = altered.stream().anyMatch(target -> isProtected(change, target));
+        boolean hasOnlyPicks =
+                change.plan.stages().stream().allMatch(stage -> stage.audience().instances() > 0);
         for (Target target : altered) {
+            if (hasOnlyPicks && !concernsProtection && change.secondsRunBy(target) < 2 * required) {
+                require(
+                        capable(change, instance -> instance.target.equals(target))
+                                        .isEmpty()
+                                || change.secondsByInstance.entrySet().stream()
+                                        .anyMatch(ran ->
+                                                ran.getKey().target.equals(target) && ran.getValue() >= required),
+                        "no canary of " + target.name() + " ran " + change.key + " for the whole time");
+            }
             if (change.secondsRunBy(target) >= required || (concernsProtection && !isProtected(change, target))) {
                 continue;
             }

@@ -46,6 +46,8 @@ final class SimulatedChange {
     /** For each target, the seconds in which one of its programs was running the value. */
     final Map<Target, BitSet> seconds = new HashMap<>();
 
+    final Map<SimulatedInstance, Integer> secondsByInstance = new HashMap<>();
+
     /** Whether the health query passed, for each second in which it was evaluated. */
     final NavigableMap<Integer, Boolean> evaluations = new TreeMap<>();
 

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 final class SimulatedInstance {
     final ConfigClient client;
     final Target target;
-    final int arrivedAt;
+    private final int arrivedAt;
 
     /** Whether the instance is connected to the node that sometimes cannot be asked. */
     final boolean isOnSecondNode;
@@ -63,6 +63,11 @@ final class SimulatedInstance {
         return !hasLeft && now >= downUntil;
     }
 
+    /** Whether a census at that second could have seen the instance as it is now. */
+    boolean wasConnectedBefore(int second) {
+        return Math.max(arrivedAt, downUntil) < second;
+    }
+
     boolean isAlive(int now) {
         return isConnected(now) && !hangs;
     }
@@ -88,6 +93,7 @@ final class SimulatedInstance {
         for (SimulatedChange change : changes) {
             if (runs(change)) {
                 change.seconds.computeIfAbsent(target, absent -> new BitSet()).set(now);
+                change.secondsByInstance.merge(this, 1, Integer::sum);
                 int limit = change.failure == SimulatedChange.Failure.AT_START ? startSeconds : change.failsAfter;
                 if (change.harms(target) && now - startedAt >= limit && !change.isJudged) {
                     change.firstFailureAt = Math.min(change.firstFailureAt, now);
