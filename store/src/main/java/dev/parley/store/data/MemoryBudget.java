@@ -96,7 +96,7 @@ public enum MemoryBudget {
     ROLLOUT_READERS(3),
 
     /** The instances of applications that have read from this node and are not waiting in a long poll now. */
-    ABSENT_INSTANCES(1),
+    ABSENT_INSTANCES(1, 1, 1, 32),
 
     /** An allowance, not a limit: the idle node, and small records such as events, lease timers and cached passwords. */
     BASELINE(20);

@@ -21,6 +21,11 @@ public interface StateView extends MapView, AutoCloseable {
         return position().revision();
     }
 
+    /** As {@link #configUnchangedSince}, for the stable values alone. */
+    default long stableConfigUnchangedSince() {
+        return configUnchangedSince();
+    }
+
     @Override
     void close();
 }

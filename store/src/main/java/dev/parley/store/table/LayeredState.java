@@ -30,7 +30,10 @@ final class LayeredState implements StateMap, ReadThrough {
      * @param active the snapshot of the active memtable at {@code position}
      */
     private record Published(
-            UUID store, Position position, long configUnchangedSince, Layers layers, Layer active, EmptyRanges empty) {}
+            UUID store, Position position, UnchangedConfig config, Layers layers, Layer active, EmptyRanges empty) {}
+
+    /** The revisions since which the configuration has not changed: with its roll-outs, and without them. */
+    record UnchangedConfig(long any, long stable) {}
 
     private final BiConsumer<UUID, String> damaged;
     private volatile Published published;
@@ -42,6 +45,7 @@ final class LayeredState implements StateMap, ReadThrough {
     private boolean whole = true;
 
     private boolean hasUnpublishedConfig;
+    private boolean hasUnpublishedStableConfig;
 
     /**
      * @param store id of the table directory
@@ -60,7 +64,7 @@ final class LayeredState implements StateMap, ReadThrough {
         return new Published(
                 store,
                 position,
-                position.revision(),
+                new UnchangedConfig(position.revision(), position.revision()),
                 layers,
                 layers.active().snapshot(),
                 new EmptyRanges(position.revision()));
@@ -85,6 +89,7 @@ final class LayeredState implements StateMap, ReadThrough {
     public void put(Keyspace keyspace, Key key, Version version) {
         byte[] encoded = writing().put(keyspace, key, version);
         hasUnpublishedConfig |= keyspace == Keyspace.CONFIG || keyspace == Keyspace.CONFIG_TRAIL;
+        hasUnpublishedStableConfig |= keyspace == Keyspace.CONFIG;
         if (version instanceof Version.Live) {
             published.empty().written(encoded);
         }
@@ -122,15 +127,15 @@ final class LayeredState implements StateMap, ReadThrough {
     /** Shows readers everything written so far, as of this position. */
     void publish(Position position) {
         Layers layers = published.layers();
-        long configUnchangedSince = hasUnpublishedConfig ? position.revision() : published.configUnchangedSince();
+        UnchangedConfig config = published.config();
+        if (hasUnpublishedConfig) {
+            config = new UnchangedConfig(
+                    position.revision(), hasUnpublishedStableConfig ? position.revision() : config.stable());
+        }
+        hasUnpublishedStableConfig = false;
         hasUnpublishedConfig = false;
         published = new Published(
-                published.store(),
-                position,
-                configUnchangedSince,
-                layers,
-                layers.active().snapshot(),
-                published.empty());
+                published.store(), position, config, layers, layers.active().snapshot(), published.empty());
         whole = true;
     }
 
@@ -154,7 +159,7 @@ final class LayeredState implements StateMap, ReadThrough {
                 return new TableView(
                         shown.store(),
                         shown.position(),
-                        shown.configUnchangedSince(),
+                        shown.config(),
                         shown.layers(),
                         shown.active(),
                         shown.empty(),
@@ -174,12 +179,7 @@ final class LayeredState implements StateMap, ReadThrough {
         // A flush or merge can finish in the middle of an entry, whose cells a new snapshot would expose.
         Layer active = whole ? layers.active().snapshot() : published.active();
         replace(new Published(
-                published.store(),
-                published.position(),
-                published.configUnchangedSince(),
-                layers,
-                active,
-                published.empty()));
+                published.store(), published.position(), published.config(), layers, active, published.empty()));
     }
 
     /** Goes on with another state, see the constructor. Open views keep the former one. */

@@ -20,7 +20,7 @@ import java.util.function.Function;
 final class TableView implements StateView {
     private final UUID store;
     private final Position position;
-    private final long configUnchangedSince;
+    private final LayeredState.UnchangedConfig config;
     private final Layers layers;
     private final LayeredMap map;
     private final Consumer<String> damaged;
@@ -36,14 +36,14 @@ final class TableView implements StateView {
     TableView(
             UUID store,
             Position position,
-            long configUnchangedSince,
+            LayeredState.UnchangedConfig config,
             Layers layers,
             Layer active,
             EmptyRanges empty,
             Consumer<String> damaged) {
         this.store = store;
         this.position = position;
-        this.configUnchangedSince = configUnchangedSince;
+        this.config = config;
         this.layers = layers;
         this.damaged = damaged;
         this.map = new LayeredMap(layers.withActive(active), position.revision(), empty, layers.deleted());
@@ -61,7 +61,12 @@ final class TableView implements StateView {
 
     @Override
     public long configUnchangedSince() {
-        return configUnchangedSince;
+        return config.any();
+    }
+
+    @Override
+    public long stableConfigUnchangedSince() {
+        return config.stable();
     }
 
     private <T> T read(Function<LayeredMap, T> reading) {

@@ -67,6 +67,7 @@ final class TableStoreTest {
                 flush(store);
                 try (StateView view = store.view()) {
                     assertEquals(changed, view.configUnchangedSince());
+                    assertEquals(1, view.stableConfigUnchangedSince());
                 }
             }
         }

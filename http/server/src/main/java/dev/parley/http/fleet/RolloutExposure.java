@@ -143,7 +143,9 @@ public record RolloutExposure(List<Trial> trials) {
     }
 
     public List<Long> ids(Predicate<Trial> selected) {
-        return trials.stream().filter(selected).map(Trial::rollout).toList();
+        return trials.isEmpty()
+                ? List.of()
+                : trials.stream().filter(selected).map(Trial::rollout).toList();
     }
 
     /**

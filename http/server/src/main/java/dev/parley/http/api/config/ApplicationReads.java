@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import dev.parley.coordination.secret.SealingFailure;
@@ -31,12 +32,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the layers of applications at one revision, for Parley's own route and for Spring's. It checks the caller's permissions layer by
@@ -73,6 +76,7 @@ public final class ApplicationReads {
 
     CompletableFuture<Supplier<Answer>> start(
             ApiRequest request, Params params, Query query, Function<ApplicationLayers, Answer> response) {
+        reads.yieldToResponses(request);
         // One range for each application, not for each layer, keeps a waiting client cheap. Other profiles wake it in
         // vain, which is rare.
         List<KeyRange> ranges = Stream.concat(Stream.of(LayerNames.SHARED), query.applications().stream())
@@ -83,7 +87,7 @@ public final class ApplicationReads {
         Optional<InstanceRead> named = instances.begin(request, params, query.applications(), query.profiles(), layers);
         if (named.isEmpty()) {
             DigestReads.PendingRead pending = reads.prepare(request, params);
-            return pending.start(ranges, read -> evaluate(request, read, query, layers, Optional.empty(), response));
+            return pending.start(ranges, read -> evaluate(request, read, query, layers, response));
         }
         InstanceRead instance = named.get();
         try {
@@ -95,7 +99,7 @@ public final class ApplicationReads {
                             isCurrent,
                             ranges,
                             instance::mustEnd,
-                            read -> evaluate(request, read, query, layers, named, response))
+                            new InstanceEvaluation(request, query, layers, instance, response))
                     .whenComplete((answer, failure) -> instance.end());
         } catch (RuntimeException failure) {
             instance.end();
@@ -108,24 +112,90 @@ public final class ApplicationReads {
             OpenRead read,
             Query query,
             List<String> layers,
-            Optional<InstanceRead> instance,
             Function<ApplicationLayers, Answer> response) {
         Caller caller = request.caller();
+        return authorized(request, read, query, layers, evaluation -> {
+            MergeCache.Result merge = authorizedMerge(caller, read, evaluation::reserveHeap, query, layers);
+            Answer answer = evaluation.clientHas(merge.digest())
+                    ? Answer.of(304)
+                    : response.apply(layersFor(caller, query, merge).at(read.revision()));
+            return evaluation.withHeaders(answer, merge.digest());
+        });
+    }
+
+    private Answer authorized(
+            ApiRequest request,
+            OpenRead read,
+            Query query,
+            List<String> layers,
+            Function<DigestEvaluation, Answer> respond) {
         try (DigestEvaluation evaluation = reads.evaluation(request, read)) {
-            authorize(caller, read, layers);
-            Optional<InstanceRead.Delivery> delivery = instance.map(named -> named.deliver(read));
-            OpenRead seen = delivery.map(InstanceRead.Delivery::seen).orElse(read);
-            MergeCache.Result merge = authorizedMerge(caller, seen, evaluation::reserveHeap, query, layers);
-            Supplier<Answer> body =
-                    () -> response.apply(layersFor(caller, query, merge).at(read.revision()));
-            Answer answer = delivery.map(named -> named.respond(merge.digest(), merge.layerHashes(), body))
-                    .orElseGet(() -> evaluation.withHeaders(
-                            evaluation.clientHas(merge.digest()) ? Answer.of(304) : body.get(), merge.digest()));
+            authorize(request.caller(), read, layers);
+            Answer answer = respond.apply(evaluation);
             return query.opensSecrets() ? answer.header("Cache-Control", "no-store") : answer;
         } catch (UnrepresentableConfig cause) {
             throw DigestEvaluation.refusal(read, cause);
         }
     }
+
+    /**
+     * Evaluates the read of a named client, once more after each wait. A step of a roll-out wakes every instance that reads the layer, so the
+     * layers are merged again only for those instances whose values can have changed.
+     */
+    private final class InstanceEvaluation implements Function<OpenRead, Answer> {
+        private final ApiRequest request;
+        private final Query query;
+        private final List<String> layers;
+        private final InstanceRead instance;
+        private final Function<ApplicationLayers, Answer> response;
+        private @Nullable Contents previous;
+
+        InstanceEvaluation(
+                ApiRequest request,
+                Query query,
+                List<String> layers,
+                InstanceRead instance,
+                Function<ApplicationLayers, Answer> response) {
+            this.request = request;
+            this.query = query;
+            this.layers = layers;
+            this.instance = instance;
+            this.response = response;
+        }
+
+        @Override
+        public Answer apply(OpenRead read) {
+            Caller caller = request.caller();
+            return authorized(request, read, query, layers, evaluation -> {
+                InstanceRead.Delivery delivery = instance.deliver(read);
+                Supplier<MergeCache.Result> merge = Suppliers.memoize(
+                        () -> authorizedMerge(caller, delivery.seen(), evaluation::reserveHeap, query, layers));
+                var sources =
+                        new Sources(read.view().store(), read.view().stableConfigUnchangedSince(), delivery.rollouts());
+                Contents contents = previous;
+                if (contents != null && contents.sources().equals(sources)) {
+                    requireRead(caller, query, contents.needs(), contents.toOpen());
+                } else {
+                    MergeCache.Result merged = merge.get();
+                    contents = new Contents(
+                            sources, merged.digest(), merged.layerHashes(), merged.needs(), merged.toOpen());
+                    previous = contents;
+                }
+                return delivery.respond(
+                        contents.digest(),
+                        contents.layerHashes(),
+                        () -> response.apply(
+                                layersFor(caller, query, merge.get()).at(read.revision())));
+            });
+        }
+    }
+
+    /** What the values of an instance follow from: the stable configuration, and the roll-outs whose values the instance gets. */
+    private record Sources(UUID store, long stableRevision, List<Long> rollouts) {}
+
+    /** What a waiting poll remembers of its last merge. The values are left out, because only the cache accounts for their memory. */
+    private record Contents(
+            Sources sources, String digest, List<Integer> layerHashes, List<Need> needs, List<Need> toOpen) {}
 
     public MergeCache merges() {
         return merges;
@@ -150,16 +220,20 @@ public final class ApplicationReads {
             Caller caller, OpenRead read, LongConsumer reserveHeap, Query query, List<String> layers) {
         MergeCache.Result merge =
                 merge(caller, read, layers.stream().map(Bytes::utf8).toList(), reserveHeap);
-        // Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was
-        // revoked.
-        merge.needs().forEach(caller::require);
-        List<ConfigLayer> withSecrets = query.opensSecrets() ? merge.withSecrets() : List.of();
-        withSecrets.forEach(layer -> caller.require(HistoryRedactor.toOpen(layer.prefix())));
+        requireRead(caller, query, merge.needs(), merge.toOpen());
         return merge;
     }
 
+    /** Requiring what was read lets the audit log name it, and lets a long poll notice that the permission was revoked. */
+    private static void requireRead(Caller caller, Query query, List<Need> toRead, List<Need> toOpen) {
+        toRead.forEach(caller::require);
+        if (query.opensSecrets()) {
+            toOpen.forEach(caller::require);
+        }
+    }
+
     private ApplicationLayers layersFor(Caller caller, Query query, MergeCache.Result merge) {
-        if (!query.opensSecrets() || merge.withSecrets().isEmpty()) {
+        if (!query.opensSecrets() || merge.toOpen().isEmpty()) {
             return merge.layers();
         }
         caller.trail().requireRecord();

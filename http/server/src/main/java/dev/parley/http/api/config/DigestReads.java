@@ -2,6 +2,7 @@ package dev.parley.http.api.config;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dev.parley.http.api.instance.InstanceReads;
 import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.instance.SessionRead;
 import dev.parley.http.api.poll.LongPoll;
@@ -75,6 +76,13 @@ public final class DigestReads {
         try (OpenRead read = open.get()) {
             Answer answer = evaluate.apply(read);
             return CompletableFuture.completedFuture(() -> answer);
+        }
+    }
+
+    /** Holds a client that already has values while a change is going out to a large fleet. A rejection is urgent, and is never held. */
+    void yieldToResponses(ApiRequest request) {
+        if (request.hasHeader("If-None-Match") && !InstanceReads.rejects(request)) {
+            longPoll.yieldToResponses();
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.primitives.Ints;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LayerStack;
@@ -59,14 +60,14 @@ public final class MergeCache {
      * @param layers may carry another revision than the read, see {@link ApplicationLayers#at}
      * @param digest the {@code ETag} of the layers
      * @param needs the permissions to read the layers; waiting clients remember them, and so share these objects
-     * @param withSecrets the layers that have sealed values
+     * @param toOpen the permissions to open the layers that have sealed values
      * @param layerHashes one for each of the requested prefixes; 0 for a layer without entries
      */
     public record Result(
             ApplicationLayers layers,
             String digest,
             List<Need> needs,
-            List<ConfigLayer> withSecrets,
+            List<Need> toOpen,
             List<Integer> layerHashes,
             long heapBytes) {}
 
@@ -128,16 +129,17 @@ public final class MergeCache {
     /** Merges without the cache. */
     static Result mergeNow(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
         LayerReader.Merged merged = LayerReader.merge(read, prefixes, reserveHeap);
-        List<ConfigLayer> withSecrets = merged.layers().stream()
+        List<Need> toOpen = merged.layers().stream()
                 .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::needsOpening))
+                .map(layer -> HistoryRedactor.toOpen(layer.prefix()))
                 .toList();
         List<Need> needs = merged.layers().stream()
                 .map(layer -> Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer.prefix()))))
                 .toList();
         var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
         // Layers with secrets are kept twice: sealed and opened.
-        long heapBytes = merged.heapBytes() * (withSecrets.isEmpty() ? 1 : 2);
-        return new Result(layers, etag(merged), needs, withSecrets, layerHashes(prefixes, merged.layers()), heapBytes);
+        long heapBytes = merged.heapBytes() * (toOpen.isEmpty() ? 1 : 2);
+        return new Result(layers, etag(merged), needs, toOpen, layerHashes(prefixes, merged.layers()), heapBytes);
     }
 
     /** A change in one layer can alter the order of another layer's entries, so the order does not count. */

@@ -144,20 +144,28 @@ public final class InstanceRead {
     /** What the instance gets at one revision. */
     public final class Delivery {
         private final OpenRead read;
+        private final boolean knowsTargets;
         private final RolloutExposure exposure;
+        private final Set<Long> withheld;
         private final @Nullable InstancePoll answered;
         private final Optional<VersionTag> snapshot;
 
         private Delivery(OpenRead read) {
             this.read = read;
-            this.answered = knowsTargets(read) ? poll : null;
+            this.knowsTargets = knowsTargets(read);
+            this.answered = knowsTargets ? poll : null;
             this.snapshot = poll == null ? PollHeaders.snapshot(request) : Optional.empty();
             this.exposure = node.exposure(read, instance);
+            this.withheld = Set.copyOf(withheld());
+        }
+
+        /** The running roll-outs whose values are part of {@link #seen}. */
+        public List<Long> rollouts() {
+            return exposure.ids(trial -> !withheld.contains(trial.rollout()));
         }
 
         /** The configuration as the instance sees it. */
         public OpenRead seen() {
-            Set<Long> withheld = Set.copyOf(withheld());
             return read.through(
                     entries -> new ClientMap(entries, instance.client(), ClientMap.Reader.NOBODY, withheld));
         }
@@ -177,7 +185,7 @@ public final class InstanceRead {
                 return exposure.withheld();
             }
             // A session of version 1.0 reverts a rejected value itself, but a program that reads under its name cannot.
-            return instance.session().isEmpty() && knowsTargets(read)
+            return instance.session().isEmpty() && knowsTargets
                     ? exposure.ids(RolloutExposure.Trial::isRejected)
                     : List.of();
         }
@@ -233,7 +241,7 @@ public final class InstanceRead {
                 return;
             }
             String session = SessionRead.isSupported(read) ? instance.session() : "";
-            String target = knowsTargets(read) ? instance.target().name() : "";
+            String target = knowsTargets ? instance.target().name() : "";
             notes.forEach((trial, status) ->
                     node.readers().note(trial.rollout(), instance.client(), session, trial.since(), target, status));
         }

@@ -12,6 +12,7 @@ import dev.parley.http.fleet.ProgramScope;
 import dev.parley.http.fleet.RolloutExposure;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
+import dev.parley.http.message.Request;
 import dev.parley.store.data.MapView;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.Target;
@@ -33,6 +34,12 @@ public final class InstanceReads {
         this.exposures = exposures;
         this.readers = readers;
         this.nanos = nanos;
+    }
+
+    public static boolean rejects(Request request) {
+        return request.firstHeader(PollHeaders.VERDICT)
+                .filter("rejected"::equalsIgnoreCase)
+                .isPresent();
     }
 
     /** Is called several times a second, so that waiting polls need not read the state themselves. */

@@ -38,12 +38,15 @@ public final class LongPoll {
     private final LongSupplier nanos;
     private final BooleanSupplier stopping;
     private final SharedWaits sharedWaits;
+    private final FanOut fanOut;
 
     public LongPoll(Replica replica, LongSupplier nanos, BooleanSupplier stopping) {
-        this(replica, nanos, stopping, new SharedWaits());
+        this(replica, nanos, stopping, new SharedWaits(), new FanOut());
     }
 
-    private LongPoll(Replica replica, LongSupplier nanos, BooleanSupplier stopping, SharedWaits sharedWaits) {
+    private LongPoll(
+            Replica replica, LongSupplier nanos, BooleanSupplier stopping, SharedWaits sharedWaits, FanOut fanOut) {
+        this.fanOut = fanOut;
         this.sharedWaits = sharedWaits;
         this.replica = replica;
         this.nanos = nanos;
@@ -52,7 +55,12 @@ public final class LongPoll {
 
     /** The same, with another view of the state. */
     public LongPoll on(Replica other) {
-        return other == replica ? this : new LongPoll(other, nanos, stopping, sharedWaits);
+        return other == replica ? this : new LongPoll(other, nanos, stopping, sharedWaits, fanOut);
+    }
+
+    /** Holds a new poll briefly while a change is going out to a large fleet. */
+    public void yieldToResponses() {
+        fanOut.awaitEnd();
     }
 
     /**
@@ -181,9 +189,19 @@ public final class LongPoll {
 
         @Override
         public void resume(SharedWaits.Reason reason) {
+            boolean isWoken = reason == SharedWaits.Reason.GROUP_ENDED;
+            if (isWoken) {
+                fanOut.begin();
+            }
             Thread.ofVirtual().name("parley-long-poll").start(() -> {
-                request.waits().add(nanos.getAsLong() - waitingSince);
-                proceed(() -> openAfter(reason));
+                try {
+                    request.waits().add(nanos.getAsLong() - waitingSince);
+                    proceed(() -> openAfter(reason));
+                } finally {
+                    if (isWoken) {
+                        fanOut.end();
+                    }
+                }
             });
         }
 
