@@ -40,10 +40,23 @@ def nodes(port: int, *command: str) -> Iterator[None]:
         try:
             if not any(line.startswith('ready') for line in process.stdout or []):
                 sys.exit('the nodes did not start')
+            await_instance_requests(port)
             yield
         finally:
             process.terminate()
             process.wait()
+
+
+def await_instance_requests(port: int) -> None:
+    """A new cluster agrees on its format level shortly after it is ready. Until then, it expects the reports of version 1.0."""
+    headers = {'Parley-Session': str(uuid.uuid4()), 'Parley-Verdict': 'leaving'}
+    for _ in range(10 * TIMEOUT_SECONDS):
+        with contextlib.closing(http.client.HTTPConnection('127.0.0.1', port, timeout=TIMEOUT_SECONDS)) as connection:
+            connection.request('GET', '/v1/config-apps/probe?as=layers&client=probe', headers=headers)
+            if connection.getresponse().getheader('Parley-Stable'):
+                return
+        time.sleep(0.1)
+    sys.exit('the nodes do not accept verdicts')
 
 
 def call(port: int, request: str, body: object = None) -> Any:
