@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.fleet.ProgramScope;
 import dev.parley.http.fleet.Sighting;
+import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.rollout.ConfigClient;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,8 @@ final class InstanceRegistryTest {
         IntStream.range(0, 100)
                 .forEach(i -> visit("web-" + i, Sighting.Standing.CURRENT).end());
         assertFalse(registry.roster().overflowed());
-        IntStream.range(0, 10_000)
+        int moreThanFit = Math.toIntExact(MemoryBudget.ABSENT_INSTANCES.bytes() / 100);
+        IntStream.range(0, moreThanFit)
                 .forEach(i -> visit("web-" + i, Sighting.Standing.CURRENT).end());
         assertTrue(registry.roster().overflowed());
         nanos += TimeUnit.MILLISECONDS.toNanos(Sighting.GONE_AFTER_MILLIS);
