@@ -5,10 +5,10 @@ import dev.parley.client.config.BindingCache;
 import dev.parley.client.config.BoundState;
 import dev.parley.client.config.RejectionReasons;
 import dev.parley.client.failover.Failover;
+import dev.parley.client.instance.ConfigVersion;
 import dev.parley.client.instance.InstanceSession;
 import dev.parley.client.instance.InstanceSession.Offer;
 import dev.parley.client.instance.ReportLedger.Account;
-import dev.parley.client.instance.Version;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
@@ -47,10 +47,10 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private volatile Predicate<? super T> healthCheck = value -> true;
 
     /** The version that the callback is being given, or else the one in use. */
-    private volatile @Nullable Version inUse;
+    private volatile @Nullable ConfigVersion inUse;
 
     /** A version that {@link #reject} has rejected after the program had accepted it. */
-    private volatile @Nullable Version failedLate;
+    private volatile @Nullable ConfigVersion failedLate;
 
     // The remaining fields belong to the thread that starts the binding, and then to the one that follows the changes.
 
@@ -65,7 +65,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** @param version null if the state comes from the cache */
     private record Applied<T>(
-            T value, BoundState state, @Nullable Version version) {}
+            T value, BoundState state, @Nullable ConfigVersion version) {}
 
     private ConfigBinding(BindingSource source, BindingContext context, Class<T> type, Consumer<? super T> apply) {
         String subject = source.name() + " as " + type.getName();
@@ -245,7 +245,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private boolean mustRevert() {
-        Version failed = failedLate;
+        ConfigVersion failed = failedLate;
         return failed != null && failed == applied().version();
     }
 
@@ -274,7 +274,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     /** Gives the program an offer, and reports the result. Throws whatever the type or the program throws to refuse it. */
     private void tryOut(Offer<BoundState> offer) {
-        Version former = inUse;
+        ConfigVersion former = inUse;
         seen = offer.config();
         standingRefusal = Optional.empty();
         try {
@@ -292,7 +292,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         accept(offer);
     }
 
-    private void applyState(BoundState state, @Nullable Version version) {
+    private void applyState(BoundState state, @Nullable ConfigVersion version) {
         reasons.protect(state.secrets());
         T value = source.binder().bind(state.fragments(), type);
         apply.accept(value);
@@ -311,7 +311,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
         session.accepted(offer.version());
     }
 
-    private boolean rejectLate(@Nullable Version version, String reason) {
+    private boolean rejectLate(@Nullable ConfigVersion version, String reason) {
         if (version == null || version.isStable() || closed) {
             return false;
         }

@@ -32,9 +32,9 @@ final class InstanceMachine {
     private final Deque<Rejection> undelivered;
 
     private final Set<String> overrides = new TreeSet<>();
-    private @Nullable Version newest;
-    private @Nullable Version running;
-    private @Nullable Version reportedHealthy;
+    private @Nullable ConfigVersion newest;
+    private @Nullable ConfigVersion running;
+    private @Nullable ConfigVersion reportedHealthy;
     private @Nullable Rejection lastRejection;
     private Check check = Check.NEEDED;
     private boolean isLeaving;
@@ -104,7 +104,7 @@ final class InstanceMachine {
      * @param overridden the variables of these values for which the program's own environment wins
      * @return whether the program should be given the values
      */
-    boolean received(Poll sent, Version version, Set<String> overridden) {
+    boolean received(Poll sent, ConfigVersion version, Set<String> overridden) {
         delivered(sent);
         for (String name : overridden) {
             if (overrides.size() < OVERRIDES_MAX) {
@@ -121,7 +121,7 @@ final class InstanceMachine {
     /** A node has responded with 304, so the version in the request is the current one. */
     void unchanged(Poll sent, String etag) {
         delivered(sent);
-        Version version = sent.version();
+        ConfigVersion version = sent.version();
         // This process does not have the values of an inherited rejection.
         if (version != null && newest != null) {
             version.etag = etag;
@@ -148,7 +148,7 @@ final class InstanceMachine {
     }
 
     /** The program runs these values. Only the rejection of a stable version can be withdrawn in this way. */
-    void accepted(Version version) {
+    void accepted(ConfigVersion version) {
         if (lastRejection != null && lastRejection.version() == version) {
             if (!version.isStable) {
                 return;
@@ -159,14 +159,14 @@ final class InstanceMachine {
         check = Check.NEEDED;
     }
 
-    void checked(Version version, boolean passed) {
+    void checked(ConfigVersion version, boolean passed) {
         if (version == running) {
             check = passed ? Check.PASSED : Check.FAILED;
         }
     }
 
     /** @return false if the version had been rejected already */
-    boolean rejected(Version version, String reason) {
+    boolean rejected(ConfigVersion version, String reason) {
         if (lastRejection != null && lastRejection.version() == version) {
             return false;
         }

@@ -2,8 +2,8 @@ package dev.parley.client.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.client.instance.ReportLedger.Account;
-import dev.parley.client.instance.Version.Origin;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class InstanceSession<T extends InstanceConfig> {
     private static final int REASON_CHARS_MAX = 1_000;
 
     /** Values for the program to try. */
-    public record Offer<T>(Version version, T config) {}
+    public record Offer<T>(ConfigVersion version, T config) {}
 
     /**
      * @param client the instance's name and labels, separated by commas
@@ -107,18 +107,18 @@ public final class InstanceSession<T extends InstanceConfig> {
         return machine.needsCheck();
     }
 
-    public synchronized void accepted(Version version) {
+    public synchronized void accepted(ConfigVersion version) {
         machine.accepted(version);
         changed();
     }
 
-    public synchronized void checked(Version version, boolean passed) {
+    public synchronized void checked(ConfigVersion version, boolean passed) {
         machine.checked(version, passed);
         changed();
     }
 
     /** The caller must discard newer values that it has taken. The response to the rejection brings the current ones. */
-    public synchronized void rejected(Version version, String reason) {
+    public synchronized void rejected(ConfigVersion version, String reason) {
         int end = Math.min(reason.length(), REASON_CHARS_MAX);
         boolean splitsPair = end < reason.length() && Character.isLowSurrogate(reason.charAt(end));
         if (machine.rejected(version, reason.substring(0, splitsPair ? end - 1 : end))) {
@@ -225,7 +225,7 @@ public final class InstanceSession<T extends InstanceConfig> {
     private record PollResult<T>(String etag, Optional<Offer<T>> offer) {}
 
     private PollResult<T> exchange(Poll poll) {
-        Version known = poll.version();
+        ConfigVersion known = poll.version();
         var unchanged = new PollResult<T>(known == null ? "" : known.etag, Optional.empty());
         Optional<Poll> rest = legacy.report(poll);
         if (rest.isEmpty()) {
@@ -243,7 +243,7 @@ public final class InstanceSession<T extends InstanceConfig> {
             return unchanged;
         }
         T config = containsRejected ? source.readStable() : reply.config().get();
-        var version = new Version(
+        var version = new ConfigVersion(
                 containsRejected ? Origin.SUBSTITUTE : reply.isLegacy() ? Origin.LEGACY : Origin.POLL,
                 reply.etag(),
                 containsRejected || reply.isStable(),
@@ -258,7 +258,7 @@ public final class InstanceSession<T extends InstanceConfig> {
         return new PollResult<>(reply.etag(), Optional.of(new Offer<>(version, config)));
     }
 
-    private static boolean isSame(Version one, Version other) {
+    private static boolean isSame(ConfigVersion one, ConfigVersion other) {
         return one.etag.equals(other.etag)
                 && one.origin == other.origin
                 && one.layers.equals(other.layers)

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.client.instance.Poll.Verdict;
 import dev.parley.client.instance.ReportLedger.Account;
-import dev.parley.client.instance.Version.Origin;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -64,11 +64,11 @@ final class LegacyReports {
 
     /** Sends the reports that the verdict needs. Returns what is left for the poll to say, or nothing if no poll is needed. */
     Optional<Poll> report(Poll poll) {
-        Version version = poll.version();
+        ConfigVersion version = poll.version();
         boolean isLegacy = version != null && version.origin != Origin.POLL;
         if (version != null && isLegacy && poll.verdict() == Verdict.REJECTED && !poll.waits()) {
             Set<Long> blamed = new HashSet<>(version.rollouts);
-            Version running = earlierRunning(poll);
+            ConfigVersion running = earlierRunning(poll);
             if (running != null) {
                 blamed.removeIf(rollout -> mayContain(running, rollout));
             }
@@ -99,7 +99,7 @@ final class LegacyReports {
         if (poll.verdict() == Verdict.LEAVING) {
             return Optional.empty();
         }
-        Version known = mustReadAgain ? null : version;
+        ConfigVersion known = mustReadAgain ? null : version;
         return Optional.of(new Poll(Verdict.TRYING, known, null, "", poll.overrides(), poll.waits() && known != null));
     }
 
@@ -118,8 +118,8 @@ final class LegacyReports {
     boolean announce(Poll sent, PollReply<?> reply) {
         mustReadAgain = false;
         trials.keySet().retainAll(reply.rollouts());
-        Version version = sent.version();
-        Version running = earlierRunning(sent);
+        ConfigVersion version = sent.version();
+        ConfigVersion running = earlierRunning(sent);
         for (long rollout : reply.rollouts()) {
             Trial trial = trials.computeIfAbsent(rollout, absent -> new Trial());
             // The node has ignored the rejection of a version that an upgraded node delivered.
@@ -138,19 +138,19 @@ final class LegacyReports {
         return trials.values().stream().anyMatch(trial -> trial.rejection.isPresent());
     }
 
-    void received(Version version) {
+    void received(ConfigVersion version) {
         // A secret that was sealed again looks unchanged once it is opened.
         unconfirmed.addAll(changedOrAll(version.layers, newestLayers));
         newestLayers = version.layers;
     }
 
     /** The version that the program keeps after an early failure, and whose roll-outs are therefore spared. */
-    private static @Nullable Version earlierRunning(Poll poll) {
+    private static @Nullable ConfigVersion earlierRunning(Poll poll) {
         return poll.running() == poll.version() ? null : poll.running();
     }
 
     /** An upgraded node does not name the roll-outs, but the id of a roll-out is the revision at which it began. */
-    private static boolean mayContain(Version version, long rollout) {
+    private static boolean mayContain(ConfigVersion version, long rollout) {
         return version.origin == Origin.POLL
                 ? !version.isStable && rollout <= version.revision
                 : version.rollouts.contains(rollout);
@@ -194,10 +194,10 @@ final class LegacyReports {
     }
 
     /** @param sendsAcks false if the node derives the acks, and only the client's other bindings need to know */
-    private void recordLayers(Poll poll, Version version, boolean sendsAcks) {
+    private void recordLayers(Poll poll, ConfigVersion version, boolean sendsAcks) {
         Set<String> blamed = Set.of();
         if (poll.verdict() == Verdict.REJECTED) {
-            Version running = earlierRunning(poll);
+            ConfigVersion running = earlierRunning(poll);
             blamed = changedOrAll(version.layers, running == null ? stableLayers : running.layers);
             // An ack rejects every roll-out in its layer, and nothing tells which layers a spared roll-out has changed.
             boolean sparesRollout = trials.values().stream().anyMatch(each -> !each.isOver && each.rejection.isEmpty());

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Poll(
         Verdict verdict,
-        @Nullable Version version,
-        @Nullable Version running,
+        @Nullable ConfigVersion version,
+        @Nullable ConfigVersion running,
         String reason,
         Set<String> overrides,
         boolean waits) {

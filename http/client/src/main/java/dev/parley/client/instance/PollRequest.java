@@ -1,8 +1,8 @@
 package dev.parley.client.instance;
 
 import dev.parley.client.failover.ClientRequest;
+import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.client.instance.Poll.Verdict;
-import dev.parley.client.instance.Version.Origin;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class PollRequest {
         headers.put("If-None-Match", etag());
         headers.put("Parley-Reason", encodeReason(poll.reason()));
         headers.put("Parley-Overrides", String.join(",", poll.overrides()));
-        Version running = poll.running();
+        ConfigVersion running = poll.running();
         if (running != null && running.origin == Origin.POLL) {
             headers.put("Parley-Running", running.etag);
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.parley.client.instance.Version.Origin;
+import dev.parley.client.instance.ConfigVersion.Origin;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ final class StoredRejections {
         return all;
     }
 
-    private static void write(Version version, ObjectNode json) {
+    private static void write(ConfigVersion version, ObjectNode json) {
         json.put("etag", version.etag)
                 .put("legacy", version.origin != Origin.POLL)
                 .put("stable", version.isStable)
@@ -43,14 +43,15 @@ final class StoredRejections {
         List<Rejection> rejections = new ArrayList<>();
         for (Map.Entry<String, JsonNode> old : stored.properties()) {
             if (old.getKey().matches("[0-9]{1,18}")) {
-                var version = new Version(Origin.LEGACY, "", false, 0, Map.of(), Set.of(Long.valueOf(old.getKey())));
+                var version =
+                        new ConfigVersion(Origin.LEGACY, "", false, 0, Map.of(), Set.of(Long.valueOf(old.getKey())));
                 rejections.add(new Rejection(version, null, old.getValue().asText()));
             }
         }
         for (JsonNode json : stored) {
             if (json.has("version")) {
-                Version version = read(json.path("version"));
-                Version running = json.has("running") ? read(json.path("running")) : null;
+                ConfigVersion version = read(json.path("version"));
+                ConfigVersion running = json.has("running") ? read(json.path("running")) : null;
                 boolean isLate = json.path("version").equals(json.path("running"));
                 rejections.add(new Rejection(
                         version, isLate ? version : running, json.path("reason").asText()));
@@ -59,10 +60,10 @@ final class StoredRejections {
         return rejections;
     }
 
-    private static Version read(JsonNode json) {
+    private static ConfigVersion read(JsonNode json) {
         Set<Long> rollouts = new HashSet<>();
         json.path("rollouts").forEach(id -> rollouts.add(id.asLong()));
-        return new Version(
+        return new ConfigVersion(
                 json.path("legacy").asBoolean() ? Origin.LEGACY : Origin.POLL,
                 json.path("etag").asText().replaceAll("[^!-~]", ""),
                 json.path("stable").asBoolean(),

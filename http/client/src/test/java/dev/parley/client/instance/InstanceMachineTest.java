@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.client.instance.Poll.Verdict;
-import dev.parley.client.instance.Version.Origin;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 class InstanceMachineTest {
     private final InstanceMachine machine = new InstanceMachine(List.of());
 
-    private static Version version(String etag, boolean isStable) {
-        return new Version(Origin.POLL, etag, isStable, 0, Map.of(), Set.of());
+    private static ConfigVersion version(String etag, boolean isStable) {
+        return new ConfigVersion(Origin.POLL, etag, isStable, 0, Map.of(), Set.of());
     }
 
     private Poll next() {
@@ -30,7 +30,7 @@ class InstanceMachineTest {
 
     @Test
     void anIdleInstanceReportsOnceAndThenWaitsWithTheNewestReceipt() {
-        Version stable = version("a", true);
+        ConfigVersion stable = version("a", true);
         assertTrue(machine.received(next(), stable, Set.of()));
         Poll trying = next();
         machine.accepted(stable);
@@ -45,7 +45,7 @@ class InstanceMachineTest {
 
     @Test
     void aJobConfirmsBeforeItLeaves() {
-        Version canary = version("a", false);
+        ConfigVersion canary = version("a", false);
         machine.received(next(), canary, Set.of());
         machine.accepted(canary);
         machine.checked(canary, true);
@@ -97,11 +97,11 @@ class InstanceMachineTest {
         /** The rejections that no node has confirmed, each with the version that was running at the time. */
         private final List<Rejection> owed = new ArrayList<>();
 
-        private final Set<Version> rejected = new HashSet<>();
+        private final Set<ConfigVersion> rejected = new HashSet<>();
         private Poll inFlight;
-        private Version offered;
-        private Version trying;
-        private Version running;
+        private ConfigVersion offered;
+        private ConfigVersion trying;
+        private ConfigVersion running;
         private boolean hasFreshCheck;
         private boolean isLeaving;
         private Verdict lastDelivered;
@@ -168,7 +168,7 @@ class InstanceMachineTest {
             machine.leave();
         }
 
-        private void reject(Version version) {
+        private void reject(ConfigVersion version) {
             owed.add(new Rejection(version, running, "failed"));
             rejected.add(version);
             offered = null;
@@ -208,7 +208,7 @@ class InstanceMachineTest {
                 machine.unchanged(poll, "receipt");
                 return;
             }
-            Version version = version("v" + versions++, random.nextInt(3) == 0);
+            ConfigVersion version = version("v" + versions++, random.nextInt(3) == 0);
             boolean isOffered = machine.received(poll, version, Set.of());
             assertEquals(owed.isEmpty() && !isLeaving, isOffered, seed);
             offered = isOffered ? version : offered;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.failover.ClientRequest;
-import dev.parley.client.instance.Version.Origin;
+import dev.parley.client.instance.ConfigVersion.Origin;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -107,13 +107,13 @@ class InstanceSessionTest {
         session.close(Duration.ZERO);
     }
 
-    private Version offered() throws InterruptedException {
+    private ConfigVersion offered() throws InterruptedException {
         session.await(session::hasOffer, InstanceSession.FOREVER);
         return session.take().orElseThrow().version();
     }
 
-    private Version runWell() throws InterruptedException {
-        Version version = offered();
+    private ConfigVersion runWell() throws InterruptedException {
+        ConfigVersion version = offered();
         session.accepted(version);
         session.checked(version, true);
         return version;
@@ -129,7 +129,7 @@ class InstanceSessionTest {
     void anEarlyFailureSparesTheRunningRolloutAndSendsNoAckThatWouldStopIt() throws InterruptedException {
         current = legacy(7, 7L);
         start("[]");
-        Version first = runWell();
+        ConfigVersion first = runWell();
         expect("healthy #7", "applied ack");
         current = legacy(8, 7L, 8L);
         session.checked(first, false);
@@ -145,12 +145,12 @@ class InstanceSessionTest {
     void aCanaryGoesOnWhenItsNodeIsUpgraded() throws InterruptedException {
         current = legacy(7, 7L);
         start("[]");
-        Version first = runWell();
+        ConfigVersion first = runWell();
         expect("healthy #7", "applied ack");
         current = upgraded(7, false);
         session.checked(first, false);
 
-        Version second = runWell();
+        ConfigVersion second = runWell();
         expect("healthy new7 running new7");
         session.rejected(second, "failed");
 
@@ -161,7 +161,7 @@ class InstanceSessionTest {
     void aRejectionThatAnOldNodeIgnoresIsRepeatedForTheRolloutsOfItsVersion() throws InterruptedException {
         current = upgraded(7, false);
         start("[]");
-        Version version = runWell();
+        ConfigVersion version = runWell();
         expect("healthy new7 running new7");
         current = legacy(9, 7L, 9L);
 
@@ -179,7 +179,7 @@ class InstanceSessionTest {
         runWell();
         expect("healthy new5 running new5");
         current = upgraded(7, false);
-        Version bad = offered();
+        ConfigVersion bad = offered();
         isDown = true;
         session.rejected(bad, "failed");
         assertFalse(session.close(Duration.ofMillis(50)));

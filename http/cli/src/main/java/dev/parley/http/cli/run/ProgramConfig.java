@@ -1,7 +1,7 @@
 package dev.parley.http.cli.run;
 
+import dev.parley.client.instance.ConfigVersion;
 import dev.parley.client.instance.InstanceConfig;
-import dev.parley.client.instance.Version;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +21,7 @@ record ProgramConfig(
         ProgramInput input,
         String answer,
         Optional<ProgramConfig> withoutRollouts,
-        Optional<Version> version)
+        Optional<ConfigVersion> version)
         implements InstanceConfig {
     ProgramConfig(long revision, Map<String, String> layers, ProgramInput input, String answer) {
         this(revision, layers, input, answer, Optional.empty(), Optional.empty());
@@ -32,7 +32,7 @@ record ProgramConfig(
         return new ProgramConfig(revision, layers, input, "", Optional.of(stable), version);
     }
 
-    ProgramConfig offeredAs(Version offered) {
+    ProgramConfig offeredAs(ConfigVersion offered) {
         return new ProgramConfig(revision, layers, input, answer, withoutRollouts, Optional.of(offered));
     }
 
@@ -42,7 +42,8 @@ record ProgramConfig(
 
     /** Whether a program that reads from Parley by itself would still get rejected values in place of these. */
     boolean isSubstitute() {
-        return version.filter(it -> it.origin() == Version.Origin.SUBSTITUTE).isPresent();
+        return version.filter(it -> it.origin() == ConfigVersion.Origin.SUBSTITUTE)
+                .isPresent();
     }
 
     /** Includes those of the stable configuration, because a roll-out may delete a variable. */

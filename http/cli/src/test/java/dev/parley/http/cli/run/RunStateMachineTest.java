@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.client.instance.Version;
-import dev.parley.client.instance.Version.Origin;
+import dev.parley.client.instance.ConfigVersion;
+import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.http.cli.run.RunAction.ExitRun;
 import dev.parley.http.cli.run.RunAction.LogLine;
 import dev.parley.http.cli.run.RunAction.PerformStep;
@@ -351,7 +351,7 @@ final class RunStateMachineTest {
         ProgramConfig read = config(text.replaceFirst("[#~]$", ""));
         ProgramConfig config = text.endsWith("#") ? read.inRollout(config("0=a,x")) : read;
         Origin origin = text.endsWith("~") ? Origin.SUBSTITUTE : Origin.POLL;
-        return config.offeredAs(new Version(origin, text, config.isStable(), 0, Map.of(), Set.of()));
+        return config.offeredAs(new ConfigVersion(origin, text, config.isStable(), 0, Map.of(), Set.of()));
     }
 
     private static ProgramConfig config(String text) {

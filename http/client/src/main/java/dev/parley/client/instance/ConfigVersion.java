@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** One delivery of values, which verdicts refer to. Versions are compared by identity, because equal values can be delivered twice. */
-public final class Version {
+public final class ConfigVersion {
     /** How a version was delivered, which decides how it is reported. */
     public enum Origin {
         /** By a node that takes the verdict from the next poll. */
@@ -28,7 +28,7 @@ public final class Version {
     /** A 304 replaces it, because it also carries the node's receipt for the reports. */
     volatile String etag;
 
-    public Version(
+    public ConfigVersion(
             Origin origin,
             String etag,
             boolean isStable,
