@@ -5,7 +5,7 @@ sealed interface RunAction {
     /** The last action of a list. The caller passes its result to {@link RunStateMachine#stepEnded}. */
     record PerformStep(RunStep step, ProgramConfig config) implements RunAction {}
 
-    /** The program runs this configuration, or one that it cannot tell from it. */
+    /** The program runs this configuration, or one whose values are the same for the program. */
     record ReportApplied(ProgramConfig config) implements RunAction {}
 
     record ReportRejected(ProgramConfig config, String reason) implements RunAction {}
