@@ -34,7 +34,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 12;
+    public static final int FORMAT_LEVEL = 13;
 
     /**
      * The level that adds secrets, releases that are large or conditional on prefixes, the archive of configuration history, the event
@@ -62,6 +62,9 @@ public final class EntryCodec {
 
     /** The level at which roll-outs know their targets, and a poll carries the report of its instance. */
     public static final int LEVEL_OF_TARGETS = 12;
+
+    /** The level at which reviews follow their effect, deletions follow references, and incident responders can restore values. */
+    public static final int LEVEL_OF_PLANS = 13;
 
     public static final int LOWEST_LEVEL = 1;
 

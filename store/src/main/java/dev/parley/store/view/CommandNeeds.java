@@ -66,9 +66,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
                 protection.selection().scopes().stream()
                         .map(scope -> Need.of(Verb.MANAGE, AccessKind.CONFIG, scope.enclosingRange()))
                         .toList();
-            case ReviewCommand.OpenReview open -> ofChecked(open.change());
-            case ReviewCommand.ApproveReview approve -> ofReview(approve.review());
-            case ReviewCommand.RejectReview reject -> ofReview(reject.review());
+            case ReviewCommand review -> new ReviewNeeds(view, revision, user).of(review);
             case EmergencyOverride override -> ofEmergency(of(override.command()));
             case WithCensus counted -> of(counted.command());
             case ProcessCommand process -> of(process);
@@ -263,7 +261,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
         };
     }
 
-    private static List<Need> write(Stream<Key> paths) {
+    static List<Need> write(Stream<Key> paths) {
         return paths.map(path -> Need.of(Verb.WRITE, AccessKind.CONFIG, path)).toList();
     }
 
@@ -289,14 +287,6 @@ public record CommandNeeds(MapView view, long revision, String user) {
                 .orElse(List.of(new Need.Somewhere(Verb.WRITE, AccessKind.CONFIG)));
     }
 
-    /** Authors can withdraw their reviews even after losing the permission to write the paths. */
-    private List<Need> ofReview(long id) {
-        return Reviews.find(view, revision, id)
-                .filter(review -> !review.author().equals(user))
-                .map(review -> write(Reviews.change(view, revision, review).proposal().paths().stream()))
-                .orElse(List.of());
-    }
-
     /** An emergency needs the permission to manage everything that the command writes. */
     private static List<Need> ofEmergency(List<Need> ordinary) {
         List<Need> needs = new ArrayList<>(ordinary);
@@ -308,7 +298,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
         return needs;
     }
 
-    private static Need ofSchema(Key prefix) {
+    static Need ofSchema(Key prefix) {
         return Need.of(Verb.MANAGE, AccessKind.CONFIG, KeyRange.prefix(prefix.bytes()));
     }
 
@@ -317,7 +307,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
         return ofSchema(Key.of(application + "/"));
     }
 
-    private static List<Need> ofChecked(ConfigCommand.ProposeChecked propose) {
+    static List<Need> ofChecked(ConfigCommand.ProposeChecked propose) {
         List<Need> needs = new ArrayList<>(of(propose.proposal()));
         propose.unchanged().stream()
                 .flatMap(unchanged -> unchanged.ranges().stream())

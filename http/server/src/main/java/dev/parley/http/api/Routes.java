@@ -78,6 +78,7 @@ import dev.parley.http.api.maintenance.ProofResource;
 import dev.parley.http.api.maintenance.RestoreResource;
 import dev.parley.http.api.maintenance.ScrubResource;
 import dev.parley.http.api.overview.ConfigOverviewResource;
+import dev.parley.http.api.plan.ConfigRollbackResource;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.process.ProcessBatch;
 import dev.parley.http.api.process.ProcessLogs;
@@ -215,6 +216,7 @@ public final class Routes implements Protocol {
                 system,
                 new ConfigResource(configChanges, longPoll, clients, instances),
                 new ConfigReleaseResource(configChanges),
+                new ConfigRollbackResource(configChanges),
                 new ConfigListResource(digestReads),
                 new ConfigAppListResource(),
                 new ConfigAppResource(applicationReads),

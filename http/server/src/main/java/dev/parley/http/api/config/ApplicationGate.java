@@ -72,7 +72,7 @@ public record ApplicationGate(ConfigChecker checker, LongSupplier nanos) {
                         () -> !ApplicationSchemas.redefinedBy(change.changes()).isEmpty());
     }
 
-    ProposedLayers layers(ApiRequest request, OpenRead read, ConfigProposer.Request change, long deadline) {
+    public ProposedLayers layers(ApiRequest request, OpenRead read, ConfigProposer.Request change, long deadline) {
         return new ProposedLayers(read, request, change.changes(), () -> nanos.getAsLong() - deadline > 0);
     }
 

@@ -1,18 +1,14 @@
 package dev.parley.http.api.config;
 
 import com.google.common.collect.Iterables;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.ProfileEffect;
-import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.appconfig.ValueChange;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Texts;
-import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the member {@code effect} of a dry run: the profiles of applications that would get other values outside of any roll-out. */
@@ -28,7 +24,6 @@ final class ChangeEffect {
     private static final int VALUE_BYTES_MAX = 16 << 10;
     private static final int ALL_VALUES_BYTES_MAX = 2 << 20;
     private static final int VALUE_OVERHEAD_BYTES = 64;
-    private static final List<Long> PROPOSED = List.of(ProposedLayers.PROPOSAL);
 
     private final ProposedLayers layers;
     private final JsonWriter json;
@@ -47,9 +42,7 @@ final class ChangeEffect {
 
     void write(List<ConfigChange> changes) {
         json.name("effect").object().name("affected").array();
-        for (String application : applications(changes)) {
-            layers.distinctProfilesOf(application, PROPOSED::contains).forEach(profile -> add(application, profile));
-        }
+        layers.affectedProfiles(changes).forEach(this::add);
         json.endArray()
                 .name("unaffected")
                 .number(unaffected)
@@ -58,33 +51,17 @@ final class ChangeEffect {
                 .end();
     }
 
-    private Set<String> applications(List<ConfigChange> changes) {
-        Set<String> applications = ApplicationSchemas.touchedBy(changes);
-        if (applications.contains(LayerNames.SHARED)) {
-            applications.addAll(layers.storedApplications());
-        }
-        // The shared layers count as an application only while no other application exists.
-        if (applications.size() > 1) {
-            applications.remove(LayerNames.SHARED);
-        }
-        return applications;
-    }
-
-    private void add(String application, String profile) {
-        List<String> prefixes = LayerNames.prefixes(List.of(application), List.of(profile));
-        if (!layers.changesOf(prefixes).contains(ProposedLayers.PROPOSAL)) {
-            return;
-        }
+    private void add(ProposedLayers.ServiceProfile affected) {
         if (listed == PROFILES_MAX
                 || chars > CHARS_MAX
-                || !layers.missingPermissions(prefixes).isEmpty()
-                || !layers.mayList(application)) {
+                || !layers.missingPermissions(affected.prefixes()).isEmpty()
+                || !layers.mayList(affected.application())) {
             omitted++;
             return;
         }
         ProfileEffect effect;
         try {
-            effect = effect(prefixes);
+            effect = layers.effectOn(affected);
         } catch (Problem outOfTimeOrMemory) {
             // The effect is only advice, so a valid change must not fail because of it.
             omitted++;
@@ -97,9 +74,9 @@ final class ChangeEffect {
         listed++;
         json.object()
                 .name("application")
-                .text(application)
+                .text(affected.application())
                 .name("profile")
-                .text(profile)
+                .text(affected.profile())
                 .name("differences")
                 .number(effect.differences());
         writeTexts("added", effect.added());
@@ -111,17 +88,6 @@ final class ChangeEffect {
             writeValues(effect.values());
         }
         json.end();
-    }
-
-    private ProfileEffect effect(List<String> prefixes) {
-        try {
-            return layers.withMerged(
-                    prefixes,
-                    PROPOSED,
-                    after -> layers.withMerged(prefixes, List.of(), before -> ProfileEffect.between(before, after)));
-        } catch (UnrepresentableConfig tooLarge) {
-            return ProfileEffect.undeliverable(tooLarge.sentence());
-        }
     }
 
     /** The values have a limit of their own, so that large values do not shorten the list of affected profiles. */

@@ -9,13 +9,11 @@ import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.instance.TargetJson;
-import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.api.secret.UnsealGuard;
-import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
@@ -23,13 +21,10 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
-import dev.parley.store.canary.TargetMarks;
-import dev.parley.store.canary.TargetRules;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
-import dev.parley.store.config.ConfigLevel;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
@@ -103,7 +98,7 @@ public record ConfigChanges(
         }
     }
 
-    private static void requireKnownTargets(Caller caller, Optional<Census> census, List<String> untried) {
+    static void requireKnownTargets(Caller caller, Optional<Census> census, List<String> untried) {
         if (!untried.isEmpty()) {
             Census taken = census.orElseThrow(() -> Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED));
             TargetJson.requireKnown(caller, taken, untried, why -> Problem.field("/untried", why));
@@ -160,53 +155,8 @@ public record ConfigChanges(
         return params.flag(DRY_RUN);
     }
 
-    /** Checks a change against the newest state and this node's validators, without proposing it. */
-    public Answer dryRun(ApiRequest request, ConfigProposer.Request change) {
-        return dryRun(request, change, List.of());
-    }
-
-    /** @param untried the names of the targets that the caller would accept without a canary */
-    public Answer dryRun(ApiRequest request, ConfigProposer.Request change, List<String> untried) {
-        requireRights(request.caller(), Verb.READ, change);
-        UnsealGuard.check(request, change.changes(), change.timeout());
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
-            if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
-                throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
-            }
-            requireValid(request.caller(), change);
-            if (change.refusal(read.view(), read.revision()).orElse(null) instanceof Outcome.Refused why) {
-                throw Outcomes.problem(why, read.revision(), asked(request.caller(), change.command()));
-            }
-            ProposedLayers layers = applications.layers(
-                    request, read, change, nanos.getAsLong() + change.timeout().toNanos());
-            applications.requireValid(request, read, change, layers);
-            JsonWriter json = new JsonWriter(512).object();
-            paths(json, change.changes());
-            boolean withEffect = request.someParams(List.of(EFFECT)).flag(EFFECT);
-            Optional<Census> census = withEffect || change.plan().isPresent()
-                    ? censuses.take(request.caller(), read, change)
-                    : Optional.empty();
-            requireKnownTargets(request.caller(), census, untried);
-            census.map(taken -> new TargetRules(read.view(), read.revision(), change.paths(), taken, List.of()))
-                    .ifPresent(rules -> TargetJson.write(
-                            json,
-                            request.caller(),
-                            rules,
-                            TargetMarks.NONE.accepting(
-                                    rules.named(untried),
-                                    TargetMarks.Acceptance.by(request.caller().user()))));
-            if (withEffect) {
-                boolean withValues =
-                        request.someParams(List.of(ChangeEffect.VALUES)).flag(ChangeEffect.VALUES);
-                new ChangeEffect(layers, json, withValues).write(change.changes());
-                ChangeObstacles.write(json, request.caller(), read, change, census);
-            }
-            return Answer.json(200, json.end()).revision(read.revision());
-        }
-    }
-
     /** This comes before the values are checked, because what is wrong with them reveals the schema. */
-    private static void requireRights(Caller caller, Verb verb, ConfigProposer.Request change) {
+    static void requireRights(Caller caller, Verb verb, ConfigProposer.Request change) {
         change.changes().forEach(wanted -> caller.require(Need.of(verb, AccessKind.CONFIG, wanted.path())));
         change.unchanged().stream()
                 .flatMap(condition -> condition.ranges().stream())
@@ -226,7 +176,7 @@ public record ConfigChanges(
     }
 
     /** Writes the member {@code paths} into an object that has begun. */
-    static void paths(JsonWriter json, List<ConfigCommand.ConfigChange> changes) {
+    public static void paths(JsonWriter json, List<ConfigCommand.ConfigChange> changes) {
         json.name("paths").array();
         changes.forEach(change -> json.utf8(change.path().bytes().unsafeArray()));
         json.endArray();

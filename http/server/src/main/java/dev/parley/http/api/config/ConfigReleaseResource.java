@@ -2,47 +2,25 @@ package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
-import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
-import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
-import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
-import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
-import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Key;
-import dev.parley.store.data.KeyRange;
-import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Version;
-import dev.parley.store.view.ConfigEntry;
-import dev.parley.store.view.ConfigProposal;
-import dev.parley.store.view.ConfigProposals;
 import io.javalin.http.Context;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** {@code /v1/config-releases} and {@code /v1/config-rollbacks}: several entries in one agreement, all or none. */
+/** {@code /v1/config-releases}: several entries in one agreement, all or none. */
 public final class ConfigReleaseResource implements Resource {
     private static final List<String> RELEASE_PARAMETERS = Stream.concat(
                     ConfigResource.WRITE_PARAMETERS.stream(),
@@ -57,11 +35,8 @@ public final class ConfigReleaseResource implements Resource {
 
     @Override
     public List<Route> routes() {
-        return List.of(
-                Route.conditional("/v1/config-releases", ConfigChanges.RIGHTS, AuditClass.CONTROL)
-                        .post(this::release),
-                Route.conditional("/v1/config-rollbacks", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
-                        .post(this::rollBack));
+        return List.of(Route.conditional("/v1/config-releases", ConfigChanges.RIGHTS, AuditClass.CONTROL)
+                .post(this::release));
     }
 
     private Answer release(Context ctx) {
@@ -77,13 +52,15 @@ public final class ConfigReleaseResource implements Resource {
             return ReleaseBody.read(request, body);
         });
         if (ConfigChanges.isDryRun(params)) {
-            return agreements.dryRun(request, release.proposal(request, params, Optional.empty()));
+            return new DryRun(agreements, request)
+                    .answer(release.proposal(request, params, Optional.empty()), List.of());
         }
-        return agree(request, params, companions, content, release, release.changes());
+        return agree(agreements, request, params, companions, content, release, release.changes());
     }
 
     /** @param told those that the answer names */
-    private Answer agree(
+    public static Answer agree(
+            ConfigChanges agreements,
             ApiRequest request,
             Params params,
             WriteHeaders companions,
@@ -110,97 +87,5 @@ public final class ConfigReleaseResource implements Resource {
             secrets.forEach(change -> json.text(change.path().toString()));
             json.endArray();
         }
-    }
-
-    // -- rolling back ---------------------------------------------------------------------------------------------
-
-    private record Rollback(KeyRange range, long revision, String comment) {
-        static Rollback of(JsonObject body) {
-            body.only(List.of("path", "prefix", "revision", "comment"));
-            if (body.has("path") == body.has("prefix")) {
-                throw Problem.field(body.pointer("path"), "Specify either path or prefix, but not both.");
-            }
-            KeyRange range = body.has("path")
-                    ? KeyRange.single(PathKeys.ofField(body.pointer("path"), body.requiredText("path")))
-                    : KeyRange.prefix(PathKeys.prefixOfField(body.pointer("prefix"), body.requiredText("prefix")));
-            long revision = body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision"));
-            return new Rollback(range, revision, ReleaseBody.comment(body));
-        }
-    }
-
-    /** Computes the changes of a rollback that is part of another request's body. */
-    public static List<ConfigChange> rollbackChanges(ApiRequest request, JsonObject rollback, Duration timeout) {
-        Rollback back = Rollback.of(rollback.only(List.of("path", "prefix", "revision")));
-        request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, back.range()));
-        request.caller().require(Need.of(Verb.READ, AccessKind.CONFIG, back.range()));
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
-            return differences(request.caller(), read, back.range(), back.revision());
-        }
-    }
-
-    private Answer rollBack(Context ctx) {
-        ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(ConfigResource.WRITE_PARAMETERS);
-        WriteHeaders companions = WriteHeaders.of(request);
-        Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
-        Rollback back = JsonObject.read(request, content, Rollback::of);
-        request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, back.range()));
-        ReadLevel level = new ReadLevel(false, 0, Optional.empty(), params.timeout());
-        List<ConfigChange> changes;
-        long newest;
-        try (OpenRead read = level.open(request.replica())) {
-            newest = read.revision();
-            changes = proposedBefore(read, companions.idempotency(request, content))
-                    .orElseGet(() -> differences(request.caller(), read, back.range(), back.revision()));
-        }
-        if (changes.isEmpty()) {
-            JsonWriter json = new JsonWriter(64);
-            json.object();
-            ConfigChanges.paths(json, changes);
-            json.name("revision").number(newest).end();
-            return Answer.json(200, json).revision(newest);
-        }
-        Caller caller = request.caller();
-        List<ConfigChange> told = changes.stream()
-                .filter(change -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, change.path())))
-                .toList();
-        return agree(request, params, companions, content, ReleaseBody.of(request, changes, back.comment()), told);
-    }
-
-    /** By the same request: once it is committed nothing differs any more, and yet its answer is the first one. */
-    private static Optional<List<ConfigChange>> proposedBefore(OpenRead read, Optional<Submission.Idempotency> sent) {
-        return sent.flatMap(request -> ConfigProposals.proposedBy(read.view(), request))
-                .map(ConfigProposal::changes);
-    }
-
-    private static List<ConfigChange> differences(Caller caller, OpenRead read, KeyRange range, long revision) {
-        Map<Key, Version.Live> then = ConfigReads.at(read, "/revision", revision, past -> entries(past, range));
-        Map<Key, Version.Live> now = entries(read, range);
-        List<ConfigChange> changes = new ArrayList<>();
-        var redactor = new HistoryRedactor(caller);
-        then.forEach((path, live) -> {
-            if (!redactor.redact(read.view(), path, live).equals(live)) {
-                // Restoring a withheld version would make it current, and so reveal it.
-                SealedText.layerOf(path.toString()).map(HistoryRedactor::toOpen).ifPresent(caller::require);
-            }
-            Version.Live current = now.get(path);
-            Bytes json = ConfigEntry.of(live).json();
-            if (current == null || !ConfigEntry.of(current).json().equals(json)) {
-                changes.add(new ConfigChange(path, Optional.of(json)));
-            }
-        });
-        now.keySet().stream()
-                .filter(path -> !then.containsKey(path))
-                .forEach(path -> changes.add(new ConfigChange(path, Optional.empty())));
-        return changes;
-    }
-
-    private static Map<Key, Version.Live> entries(OpenRead read, KeyRange range) {
-        Map<Key, Version.Live> entries = new TreeMap<>();
-        read.scan(Keyspace.CONFIG, range, false, (path, live) -> {
-            entries.put(path, live);
-            return true;
-        });
-        return entries;
     }
 }

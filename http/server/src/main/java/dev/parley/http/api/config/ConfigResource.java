@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 
 /** {@code /v1/config/<path>}: one entry of the configuration, changed by agreement of the members. */
 public final class ConfigResource implements Resource {
-    static final List<String> WRITE_PARAMETERS =
+    public static final List<String> WRITE_PARAMETERS =
             List.of("quorum", "applied", "timeout", UnsealGuard.PARAMETER, EmergencyParameter.NAME);
     static final int COMMENT_CHARS_MAX = 1_000;
 

@@ -6,6 +6,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.ProfileEffect;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -38,7 +39,7 @@ import java.util.stream.Collectors;
  * The layers of all applications in one snapshot, with or without some proposed changes and the values of running roll-outs. Layers are read
  * when they are needed, so the memory does not grow with the number of applications. Not thread-safe.
  */
-final class ProposedLayers {
+public final class ProposedLayers {
     /** Stands for the proposed changes in a list of the ids of roll-outs. */
     static final long PROPOSAL = -1;
 
@@ -80,6 +81,47 @@ final class ProposedLayers {
         Set<Long> ids = new TreeSet<>();
         places.forEach(place -> ids.addAll(pending.getOrDefault(place, Map.of()).keySet()));
         return ids;
+    }
+
+    /** One profile of one application. */
+    public record ServiceProfile(String application, String profile) {
+        public List<String> prefixes() {
+            return LayerNames.prefixes(List.of(application), List.of(profile));
+        }
+    }
+
+    /** The profiles that read a layer of the proposed changes, sorted. The caller's permissions do not restrict the result. */
+    public List<ServiceProfile> affectedProfiles(List<ConfigChange> changes) {
+        Set<String> applications = ApplicationSchemas.touchedBy(changes);
+        if (applications.contains(LayerNames.SHARED)) {
+            applications.addAll(storedApplications());
+        }
+        // The shared layers count as an application only while no other application exists.
+        if (applications.size() > 1) {
+            applications.remove(LayerNames.SHARED);
+        }
+        return applications.stream()
+                .flatMap(application -> distinctProfilesOf(application, id -> id == PROPOSAL).stream()
+                        .map(profile -> new ServiceProfile(application, profile)))
+                .filter(profile -> changesOf(profile.prefixes()).contains(PROPOSAL))
+                .toList();
+    }
+
+    /**
+     * What the proposed changes mean for a profile outside of any roll-out.
+     *
+     * @throws Problem if the request's time or memory is used up
+     */
+    public ProfileEffect effectOn(ServiceProfile profile) {
+        List<String> prefixes = profile.prefixes();
+        try {
+            return withMerged(
+                    prefixes,
+                    List.of(PROPOSAL),
+                    after -> withMerged(prefixes, List.of(), before -> ProfileEffect.between(before, after)));
+        } catch (UnrepresentableConfig tooLarge) {
+            return ProfileEffect.undeliverable(tooLarge.sentence());
+        }
     }
 
     /** The applications that have stored layers, sorted. */

@@ -42,7 +42,7 @@ public record ReleaseBody(List<ConfigChange> changes, String comment, Optional<U
     }
 
     /** A release that the server has worked out, such as a rollback. */
-    static ReleaseBody of(Request request, List<ConfigChange> changes, String comment) {
+    public static ReleaseBody of(Request request, List<ConfigChange> changes, String comment) {
         check(request, changes);
         return new ReleaseBody(changes, comment, Optional.empty());
     }
@@ -76,7 +76,7 @@ public record ReleaseBody(List<ConfigChange> changes, String comment, Optional<U
         return new UnchangedSince(prefixes, since);
     }
 
-    static String comment(JsonObject body) {
+    public static String comment(JsonObject body) {
         String comment = body.text("comment").orElse("");
         if (comment.length() > ConfigResource.COMMENT_CHARS_MAX) {
             throw Problem.field(

@@ -7,9 +7,9 @@ import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ChangeCensus;
 import dev.parley.http.api.config.ConfigChanges;
-import dev.parley.http.api.config.ConfigReleaseResource;
 import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.config.ReleaseBody;
+import dev.parley.http.api.plan.ConfigRollbackResource;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.rollout.ConfigRolloutResource;
@@ -118,7 +118,7 @@ public final class ConfigReviewResource implements Resource {
 
     private static ReleaseBody readRollback(ApiRequest request, Params params, JsonObject body) {
         List<ConfigChange> reverted =
-                ConfigReleaseResource.rollbackChanges(request, body.object("rollback"), params.timeout());
+                ConfigRollbackResource.rollbackChanges(request, body.object("rollback"), params.timeout());
         if (reverted.isEmpty()) {
             throw Problem.field(
                     "/rollback", "The configuration already matches that revision, so there is nothing to review.");

@@ -11,6 +11,7 @@ import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
 import dev.parley.http.api.config.ConfigResource;
+import dev.parley.http.api.config.DryRun;
 import dev.parley.http.api.config.EmergencyParameter;
 import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.api.instance.TargetJson;
@@ -126,7 +127,7 @@ public final class ConfigRolloutResource implements Resource {
                 .healthQuery()
                 .ifPresent(query -> requirePassing(healthQueries, request, companions, change, query));
         if (ConfigChanges.isDryRun(params)) {
-            return agreements.dryRun(request, change, begin.untried());
+            return new DryRun(agreements, request).answer(change, begin.untried());
         }
         Agreed agreed = agreements.agree(request, companions, content, change, begin.untried());
         String id = ConfigJson.id(agreed.committed().proposal());

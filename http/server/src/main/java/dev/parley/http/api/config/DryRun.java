@@ -1,0 +1,96 @@
+package dev.parley.http.api.config;
+
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.instance.TargetJson;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.api.secret.UnsealGuard;
+import dev.parley.http.message.Answer;
+import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Params;
+import dev.parley.store.access.Verb;
+import dev.parley.store.canary.TargetMarks;
+import dev.parley.store.canary.TargetRules;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.config.ConfigLevel;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.rollout.Census;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks a change against one snapshot and this node's validators, and describes the change without proposing it. */
+public record DryRun(ConfigChanges changes, ApiRequest request) {
+    /** How much a description says. Values are listed only on request, because pipelines print plans into their logs. */
+    public enum Detail {
+        VALIDITY,
+        EFFECT,
+        VALUES
+    }
+
+    /** @param untried the names of the targets that the caller would accept without a canary */
+    public Answer answer(ConfigProposer.Request change, List<String> untried) {
+        requireAllowed(change);
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
+            JsonWriter json = new JsonWriter(512).object();
+            ConfigChanges.paths(json, change.changes());
+            describe(json, read, change, untried, requestedDetail());
+            return Answer.json(200, json.end()).revision(read.revision());
+        }
+    }
+
+    private Detail requestedDetail() {
+        Params params = request.someParams(List.of(ConfigChanges.EFFECT, ChangeEffect.VALUES));
+        if (!params.flag(ConfigChanges.EFFECT)) {
+            return Detail.VALIDITY;
+        }
+        return params.flag(ChangeEffect.VALUES) ? Detail.VALUES : Detail.EFFECT;
+    }
+
+    /** @throws Problem if the caller may not read the paths, or if the change would replace a secret with plain text */
+    public void requireAllowed(ConfigProposer.Request change) {
+        ConfigChanges.requireRights(request.caller(), Verb.READ, change);
+        UnsealGuard.check(request, change.changes(), change.timeout());
+    }
+
+    /**
+     * Writes the members {@code targets}, {@code effect} and {@code obstacles}, as far as they apply.
+     *
+     * @throws Problem if the change is invalid
+     */
+    public void describe(
+            JsonWriter json, OpenRead read, ConfigProposer.Request change, List<String> untried, Detail detail) {
+        ProposedLayers layers = requireValid(read, change);
+        Caller caller = request.caller();
+        Optional<Census> census = detail != Detail.VALIDITY || change.plan().isPresent()
+                ? changes.censuses().take(caller, read, change)
+                : Optional.empty();
+        ConfigChanges.requireKnownTargets(caller, census, untried);
+        census.map(taken -> new TargetRules(read.view(), read.revision(), change.paths(), taken, List.of()))
+                .ifPresent(rules -> TargetJson.write(
+                        json,
+                        caller,
+                        rules,
+                        TargetMarks.NONE.accepting(rules.named(untried), TargetMarks.Acceptance.by(caller.user()))));
+        if (detail != Detail.VALIDITY) {
+            new ChangeEffect(layers, json, detail == Detail.VALUES).write(change.changes());
+            ChangeObstacles.write(json, caller, read, change, census);
+        }
+    }
+
+    private ProposedLayers requireValid(OpenRead read, ConfigProposer.Request change) {
+        if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
+            throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
+        }
+        changes.requireValid(request.caller(), change);
+        if (change.refusal(read.view(), read.revision()).orElse(null) instanceof Outcome.Refused why) {
+            throw Outcomes.problem(why, read.revision(), ConfigChanges.asked(request.caller(), change.command()));
+        }
+        long deadline = changes.nanos().getAsLong() + change.timeout().toNanos();
+        ProposedLayers layers = changes.applications().layers(request, read, change, deadline);
+        changes.applications().requireValid(request, read, change, layers);
+        return layers;
+    }
+}
