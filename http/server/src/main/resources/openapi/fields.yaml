@@ -476,6 +476,7 @@ schemas:
     rejected_by: The user who rejected the review
     revision: The revision that committed the release or started the roll-out
     rollout: The id of the roll-out that the last approval started
+    rollout_state: "The state of that roll-out: running, paused, finished, stopped or aborted. A stopped or aborted roll-out has been reverted."
     changes: The entries to set or delete, if the caller may read all of them
   ReviewList:
     items: The reviews, newest first

@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.Submission;
@@ -21,6 +22,7 @@ import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
+import dev.parley.store.view.Rollout;
 import dev.parley.store.view.RolloutPart;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,14 +167,14 @@ final class ReviewHandler {
 
     /** Links a new proposal to its review, if it has one. Returns what this adds to the next revision. */
     static List<Change> proposed(BatchContext run, ConfigProposal proposal) {
-        return reviewOf(run, proposal)
+        return reviewOf(run, proposal.clearance())
                 .map(review -> List.of(put(run, review.withProposal(proposal.id()))))
                 .orElse(List.of());
     }
 
     /** Closes the review of a proposal that the next revision commits, if it has one. Returns what this adds to that revision. */
     static List<Change> committed(BatchContext run, ConfigProposal proposal) {
-        Optional<Review> review = reviewOf(run, proposal);
+        Optional<Review> review = reviewOf(run, proposal.clearance());
         if (review.isEmpty()) {
             return List.of();
         }
@@ -184,9 +186,19 @@ final class ReviewHandler {
         return close(run, applied);
     }
 
-    private static Optional<Review> reviewOf(BatchContext run, ConfigProposal proposal) {
-        return proposal.clearance()
-                .filter(Clearance::isReviewed)
+    /** A review can be kept for longer than its roll-out, and must still say how that ended. */
+    static void rolloutForgotten(BatchContext run, Rollout rollout) {
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_PLANS) {
+            reviewOf(run, rollout.clearance())
+                    .ifPresent(review -> RolloutPart.END.write(
+                            run.map(),
+                            review.id(),
+                            out -> out.text(rollout.state().name())));
+        }
+    }
+
+    private static Optional<Review> reviewOf(BatchContext run, Optional<Clearance> ofChange) {
+        return ofChange.filter(Clearance::isReviewed)
                 .flatMap(clearance -> Reviews.find(run.map(), run.revision(), clearance.review()));
     }
 

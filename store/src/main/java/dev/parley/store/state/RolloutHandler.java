@@ -153,6 +153,7 @@ final class RolloutHandler {
         Rollout forgotten = oldest.getFirst();
         delete(run, new Change(Keyspace.CONFIG_ROLLOUT, Rollouts.keyOf(forgotten.id())), written);
         Rollouts.forgetReaders(run.map(), forgotten.id());
+        ReviewHandler.rolloutForgotten(run, forgotten);
         Set<Change> alreadyWritten = Set.copyOf(written);
         for (Key path : forgotten.paths()) {
             Change trail = new Change(Keyspace.CONFIG_TRAIL, path);

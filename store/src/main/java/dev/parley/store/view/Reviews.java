@@ -54,6 +54,16 @@ public final class Reviews {
         return (ProposeChecked) CommandCodec.read(new BinaryReader(stored.value()));
     }
 
+    /** The state of the roll-out that the review started. Empty if there is none, or if it was forgotten below format level 13. */
+    public static Optional<Rollout.State> rolloutState(MapView view, Review review) {
+        if (!(review.status() instanceof Review.Status.Applied)) {
+            return Optional.empty();
+        }
+        return Rollouts.find(view, review.proposal())
+                .map(Rollout::state)
+                .or(() -> RolloutPart.END.read(view, review.id()).map(in -> Rollout.State.valueOf(in.text())));
+    }
+
     public static Bytes encode(ProposeChecked change) {
         BinaryWriter out = new BinaryWriter(512);
         CommandCodec.write(out, change);

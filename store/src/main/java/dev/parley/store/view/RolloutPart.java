@@ -28,7 +28,9 @@ public enum RolloutPart {
     /** The causes for which the current stage has already paused. */
     EXCUSES,
     /** How much longer the health query must pass. */
-    HEALTH;
+    HEALTH,
+    /** Under the id of a review: the state in which its roll-out ended, once the roll-out itself has been forgotten. */
+    END;
 
     public Optional<BinaryReader> read(MapView view, long id) {
         return view.cell(SystemKeys.rolloutPart(id, name())).map(BinaryReader::new);

@@ -495,6 +495,22 @@ final class ProtectionTest {
     }
 
     @Test
+    void aReviewKnowsHowItsRolloutEndedAfterTheRolloutIsForgotten() {
+        long review = reviewOf(as("dora", opening(Optional.of(CANARY), put(POOL, "2"))));
+        long rollout = proposalOf(approve("lea", review));
+        report(rollout, false);
+        for (int i = 0; i < Limits.ROLLOUTS_KEPT_MAX; i++) {
+            admin(steer(proposalOf(as("dora", rollout(CANARY))), Wish.FINISH));
+        }
+
+        assertEquals(Optional.empty(), Rollouts.find(script.map, rollout));
+        assertEquals(
+                Optional.of(Rollout.State.STOPPED),
+                Reviews.find(script.map, script.revision(), review)
+                        .flatMap(found -> Reviews.rolloutState(script.map, found)));
+    }
+
+    @Test
     void openReviewsAreBoundedAndOutdatedOnesMakeRoom() {
         Command another = opening(Optional.empty(), put(POOL, "3"));
         for (String author : List.of("dora", "deploy", "lea", "leo", "admin")) {

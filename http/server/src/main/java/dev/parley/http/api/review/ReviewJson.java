@@ -22,6 +22,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Review;
+import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollouts;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +106,8 @@ public final class ReviewJson {
             case Review.Status.Applied(long revision) -> {
                 json.name("revision").number(revision);
                 check.change().plan().ifPresent(plan -> json.name("rollout").text(Long.toString(review.proposal())));
+                Reviews.rolloutState(read.view(), review)
+                        .ifPresent(state -> json.name("rollout_state").text(ConfigJson.state(state)));
             }
             case Review.Status.Rejected(String user, String reason) -> {
                 textUnlessEmpty(json, "rejected_by", user);

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config.protection;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -38,9 +39,20 @@ public final class ReviewCommands {
 
         @Override
         public void run() {
+            JsonNode reviews =
+                    get(REVIEWS + (isOpenOnly ? "?state=open" : "")).json().path("items");
             print(
-                    get(REVIEWS + (isOpenOnly ? "?state=open" : "")).json().path("items"),
-                    Listing.table(ReviewText::line, "id", "state", "at", "author", "approved_by", "comment", "paths"));
+                    form.isJson() ? reviews : ReviewText.withRevertedState(reviews),
+                    Listing.table(
+                            ReviewText::line,
+                            "id",
+                            "state",
+                            "rollout_state",
+                            "at",
+                            "author",
+                            "approved_by",
+                            "comment",
+                            "paths"));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.protection;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.config.files.JsonValues;
 import dev.parley.http.cli.shared.client.Stages;
@@ -44,12 +45,35 @@ public final class ReviewText {
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
     }
 
+    /** Copies the items of a list for people, to whom the state "applied" would say that a reverted change is in force. */
+    static JsonNode withRevertedState(JsonNode reviews) {
+        JsonNode copies = reviews.deepCopy();
+        copies.valueStream().filter(ReviewText::isReverted).forEach(copy -> ((ObjectNode) copy)
+                .put("state", "reverted"));
+        return copies;
+    }
+
     static String line(JsonNode review) {
         int omitted = review.path("count").asInt() - review.path("paths").size();
         return review.path("id").asText() + "  " + review.path("state").asText()
                 + optional("  by ", review.path("author"))
                 + "  " + Fields.cell(review.path("paths")) + (omitted > 0 ? " and " + omitted + " more" : "")
-                + optional("  ", review.path("comment"));
+                + optional("  ", review.path("comment"))
+                + optional("  roll-out ", review.path("rollout_state"));
+    }
+
+    private static boolean isReverted(JsonNode review) {
+        return List.of("stopped", "aborted")
+                .contains(review.path("rollout_state").asText());
+    }
+
+    private static String rolloutOutcome(JsonNode review) {
+        String state = review.path("rollout_state").asText();
+        return switch (state) {
+            case "paused" -> ", which is paused";
+            case "finished" -> ", which has finished";
+            default -> isReverted(review) ? ", which was " + state + "; the change was reverted" : "";
+        };
     }
 
     static String status(JsonNode review) {
@@ -61,7 +85,7 @@ public final class ReviewText {
                                 + approvals(review.path("approvals_missing").asInt(), review.path("approver_roles"));
                     case "applied" ->
                         review.has("rollout")
-                                ? "started roll-out " + review.path("rollout").asText()
+                                ? "started roll-out " + review.path("rollout").asText() + rolloutOutcome(review)
                                 : "was applied as revision "
                                         + review.path("revision").asText();
                     case "rejected" -> "was rejected" + optional(" by ", review.path("rejected_by"));

@@ -13,7 +13,7 @@ public final class Colors {
     private static final String YELLOW = "33";
 
     private static final Set<String> GOOD = Set.of("ok", "ready", "running", "connected", "applied", "finished");
-    private static final Set<String> BAD = Set.of("error", "failed", "rejected", "aborted", "gone", "dead");
+    private static final Set<String> BAD = Set.of("reverted", "error", "failed", "rejected", "aborted", "gone", "dead");
     private static final Set<String> BETWEEN = Set.of("warning", "paused", "behind", "unknown", "starting", "draining");
 
     private final boolean isOn;

@@ -89,6 +89,23 @@ final class ProtectionCommandsTest {
     }
 
     @Test
+    void aReviewSaysThatItsRolloutWasReverted() {
+        String id = node.output("dev", "config set orders/prod/pool 30 --review --stage zone=a:1h");
+        String rollout = node.output("lead", "config review approve " + id).replaceFirst(".* ", "");
+        assertEquals(
+                id + "  applied  by dev  orders/prod/pool  roll-out running", node.output("dev", "config review list"));
+
+        node.output("dev", "config rollout abort " + rollout);
+        assertEquals(
+                id + "  reverted  by dev  orders/prod/pool  roll-out aborted",
+                node.output("dev", "config review list"));
+        assertContains("which was aborted; the change was reverted", node.output("dev", "config review show " + id));
+        String json = node.output("dev", "config review list --json");
+        assertContains("\"state\":\"applied\"", json);
+        assertContains("\"rollout_state\":\"aborted\"", json);
+    }
+
+    @Test
     void aFreezeNamesItsReasonAndYieldsToAnEmergency() {
         String rollout = node.output("dev", "config set orders/test/pool 1 --stage zone=a:1h");
         node.output("admin", "config freeze --prefix orders/ --comment sale");
