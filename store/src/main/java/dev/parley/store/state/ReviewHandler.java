@@ -203,7 +203,7 @@ final class ReviewHandler {
     }
 
     /** Drops the values, because a review may have been rejected for containing a secret in plain text. */
-    private static List<Change> close(BatchContext run, Review closed) {
+    static List<Change> close(BatchContext run, Review closed) {
         ProposeChecked change = Reviews.change(run.map(), run.revision(), closed);
         List<ConfigChange> paths = change.proposal().changes().stream()
                 .map(ConfigChange::withoutValue)
@@ -216,7 +216,7 @@ final class ReviewHandler {
         return new Propose(changes, proposal.quorum(), proposal.precondition(), proposal.comment(), timeoutMillis);
     }
 
-    private static Change put(BatchContext run, Review review) {
+    static Change put(BatchContext run, Review review) {
         return put(run, Reviews.keyOf(review.id()), review.encode());
     }
 

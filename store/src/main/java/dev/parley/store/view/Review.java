@@ -46,6 +46,10 @@ public record Review(long id, String author, long atMillis, List<String> approve
         return !isClosed() && !isSubmitted(view);
     }
 
+    public Review withAuthor(String user) {
+        return new Review(id, user, atMillis, approvers, proposal, status);
+    }
+
     public Review withApprovers(List<String> users) {
         return new Review(id, author, atMillis, users, proposal, status);
     }
