@@ -53,6 +53,7 @@ common:
   staged: True if a change needs a roll-out whose first stage reaches only some clients, with thresholds for rejected and silent clients
   stamp: A Lamport timestamp
   token: The fencing token, which is greater than that of every earlier grant
+  restores: The revision whose stable values a release restores. With `write incident` on its paths, such a release passes protections and freezes
   unchanged: Refuses the change if certain entries have changed since a revision
   value: The value as text
   value_base64: The value in Base64, as an alternative to value

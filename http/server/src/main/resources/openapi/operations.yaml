@@ -200,11 +200,11 @@ protections and reviews:
   DELETE /v1/config-protections:
     {id: unprotectConfig, does: Remove a protection, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-protections?profiles=prod", query: [profiles, prefix, timeout], 204: none}
   PUT /v1/config-freezes:
-    {id: freezeConfig, does: Freeze profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-freezes?profiles=prod&comment=sale", query: [profiles, prefix, comment, timeout], 204: none}
+    {id: freezeConfig, does: Freeze profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile. `write incident` on the prefix or the profile suffices too.", ask: "/v1/config-freezes?profiles=prod&comment=sale", query: [profiles, prefix, comment, timeout], 204: none}
   GET /v1/config-freezes:
     {id: listFreezes, does: List the freezes, query: [read], 200: FreezeList}
   DELETE /v1/config-freezes:
-    {id: unfreezeConfig, does: End a freeze, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-freezes?profiles=prod", query: [profiles, prefix, timeout], 204: none}
+    {id: unfreezeConfig, does: End a freeze, needs: "The request needs `manage config` on the prefix, or on all paths for a profile. `write incident` on the prefix or the profile suffices too.", ask: "/v1/config-freezes?profiles=prod", query: [profiles, prefix, timeout], 204: none}
 
 processes:
   PUT /v1/processes/<name>:

@@ -197,11 +197,11 @@ schemas:
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
   ConfigHistory: {revision: integer, items: [ConfigVersion], more: boolean, next: integer or null, (complete_since): integer}
-  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (untried_accepted_by): [text]}
+  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (restores): integer, (untried_accepted_by): [text]}
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
   ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
   Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
-  RolloutPlan: {changes: [ConfigChange], (stages): [Stage], (untried): [text], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince}
+  RolloutPlan: {changes: [ConfigChange], (stages): [Stage], (untried): [text], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer}
   Target: {name: text, (application): text, (profiles): text, instances: integer, protected: boolean, state: text, (covered_by): text, (accepted_by): text}
   TargetList: {items: [Target], untried: integer, omitted: integer}
   Stage: {(percent): integer, (instances): integer, (labels): text, for: duration, (revision): integer, (at): time}
@@ -232,7 +232,7 @@ schemas:
   SecretEntry: {path: text, mod_revision: integer, staged: boolean, keys: [text], (problem): text}
   SecretList: {revision: integer, keys: [text], items: [SecretEntry]}
   SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
-  Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince}
+  Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer}
   Rollback: {(path): text, (prefix): text, revision: integer, (comment): text}
   ConfigDifference: {path: text, type: text, (from): json, (to): json}
   ConfigDifferences: {from: integer, to: integer, changes: [ConfigDifference]}
@@ -245,7 +245,7 @@ schemas:
   ProtectionList: {revision: integer, items: [Protection], (filtered): boolean}
   Freeze: {(profile): text, (prefix): text, comment: text, author: text, at: time}
   FreezeList: {revision: integer, items: [Freeze], (filtered): boolean}
-  ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince}
+  ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer}
   ReviewChange: {path: text, (value): json, (delete): boolean, (current): json, (current_omitted): boolean}
   Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (rollout_state): text, (changes): [ReviewChange], (targets): TargetList}
   ReviewList: {revision: integer, items: [Review], (filtered): boolean}

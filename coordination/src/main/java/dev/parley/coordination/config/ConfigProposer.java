@@ -23,11 +23,13 @@ import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
 import dev.parley.store.view.Members;
+import dev.parley.store.view.SecretWrites;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,6 +107,7 @@ public final class ConfigProposer {
      *
      * @param timeout for the votes and for applying together
      * @param plan by which the changes reach the clients; empty for all of them at once
+     * @param restores the revision whose values the changes claim to restore
      */
     public record Request(
             List<ConfigChange> changes,
@@ -114,7 +117,20 @@ public final class ConfigProposer {
             String comment,
             Duration timeout,
             Optional<RolloutPlan> plan,
-            Optional<UnchangedSince> unchanged) {
+            Optional<UnchangedSince> unchanged,
+            OptionalLong restores) {
+        public Request(
+                List<ConfigChange> changes,
+                Quorum quorum,
+                AppliedBy appliedBy,
+                Precondition precondition,
+                String comment,
+                Duration timeout,
+                Optional<RolloutPlan> plan,
+                Optional<UnchangedSince> unchanged) {
+            this(changes, quorum, appliedBy, precondition, comment, timeout, plan, unchanged, OptionalLong.empty());
+        }
+
         /** The request for a change that was stored in a review. */
         public static Request of(ConfigCommand.ProposeChecked change, Duration timeout) {
             ConfigCommand.Propose stored = change.proposal();
@@ -139,7 +155,11 @@ public final class ConfigProposer {
         }
 
         public Request onlyIf(Optional<UnchangedSince> condition) {
-            return new Request(changes, quorum, appliedBy, precondition, comment, timeout, plan, condition);
+            return new Request(changes, quorum, appliedBy, precondition, comment, timeout, plan, condition, restores);
+        }
+
+        public Request restoring(OptionalLong revision) {
+            return new Request(changes, quorum, appliedBy, precondition, comment, timeout, plan, unchanged, revision);
         }
 
         /** Why the state machine would refuse the request in this state; empty if it would let the members vote. */
@@ -172,9 +192,12 @@ public final class ConfigProposer {
 
     /** @param replayed whether an earlier copy of the same request had made the proposal */
     public record Proposed(Agreement agreement, boolean replayed) {
-        /** Whether nothing was changed, and only because the schemas of the applications must be checked again. */
+        /** Whether nothing was changed, and only because the schemas of the applications or the secrets must be checked again. */
         public boolean needsNewCheck() {
-            Outcome outdated = ApplicationSchemas.CHECK_OUTDATED;
+            return isRefusedWith(ApplicationSchemas.CHECK_OUTDATED) || isRefusedWith(SecretWrites.CHECK_OUTDATED);
+        }
+
+        private boolean isRefusedWith(Outcome outdated) {
             return switch (agreement) {
                 case Agreement.NotCommitted(ConfigProposal ended) ->
                     ended.verdict().equals(new Verdict.Refused(outdated));

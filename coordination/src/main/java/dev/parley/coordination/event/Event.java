@@ -77,6 +77,7 @@ public record Event(
             "config_frozen",
             "config_unfrozen",
             "config_emergency",
+            "config_rolled_back",
             "digest_differs",
             "history_conflict",
             "certificate_renewed",

@@ -21,11 +21,29 @@ public enum AccessKind {
     /** Users, roles and tokens. */
     ACCESS,
     /** Sealed values of the configuration, named by their layer. They can only be read; sealing needs {@code write config}. */
-    SECRET;
+    SECRET,
+    /** Schemas of the configuration, named by the paths that they apply to. They can only be written; {@code read config} shows them. */
+    SCHEMA,
+    /** Freezing paths of the configuration, and rolling them back despite protections and freezes. The only verb is {@code write}. */
+    INCIDENT;
 
-    /** Whether the names are paths of the configuration, so that a permission can be limited to a profile. */
+    /** Whether a permission for this kind can have the verb. */
+    boolean allows(Verb verb) {
+        return switch (this) {
+            case SECRET -> verb == Verb.READ;
+            case SCHEMA, INCIDENT -> verb == Verb.WRITE;
+            default -> true;
+        };
+    }
+
+    /** Whether the names are paths of the configuration. */
+    public boolean namesConfigPaths() {
+        return hasProfiles() || this == SCHEMA;
+    }
+
+    /** Whether a permission can be limited to a profile. */
     public boolean hasProfiles() {
-        return this == CONFIG || this == SECRET;
+        return this == CONFIG || this == SECRET || this == INCIDENT;
     }
 
     /** As people write it. */

@@ -49,7 +49,7 @@ public final class PermissionText {
                 || profile.isPresent() && !Permission.allowsProfile(kind.get(), profile.get())) {
             return Optional.empty();
         }
-        if (kind.get() == AccessKind.SECRET && verb.get() != Verb.READ) {
+        if (!kind.get().allows(verb.get())) {
             return Optional.empty();
         }
         if (words.length == 2) {

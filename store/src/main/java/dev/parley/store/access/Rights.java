@@ -2,6 +2,7 @@ package dev.parley.store.access;
 
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.ProfilePaths;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class Rights {
 
     /** The first part of a need that nothing covers, as a permission that would; empty when the user may do it. */
     public Optional<Permission> missing(Need need) {
-        if (unlimited || need instanceof Need.Of of && isCoveredByOne(of)) {
+        if (unlimited || need instanceof Need.Of of && (isCoveredByOne(of) || writesOwnSchema(of))) {
             return Optional.empty();
         }
         return switch (need) {
@@ -70,6 +71,17 @@ public final class Rights {
             }
         }
         return false;
+    }
+
+    /** An application's schema is an entry of the configuration, but belongs to no profile that a writer could be limited to. */
+    private boolean writesOwnSchema(Need.Of need) {
+        return need.verb() == Verb.WRITE
+                && need.kind() == AccessKind.CONFIG
+                && need.range()
+                        .onlyKey()
+                        .flatMap(ProfilePaths::describedBySchema)
+                        .filter(paths -> isCoveredByOne(new Need.Of(Verb.WRITE, AccessKind.SCHEMA, paths)))
+                        .isPresent();
     }
 
     public boolean covers(Permission permission) {

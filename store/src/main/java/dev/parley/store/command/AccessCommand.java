@@ -1,6 +1,7 @@
 package dev.parley.store.command;
 
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Permission;
 import dev.parley.store.access.Permissions;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.access.UserName;
@@ -47,6 +48,11 @@ public sealed interface AccessCommand extends Command.Conditional
 
         @Override
         public int sinceLevel() {
+            if (permissions.all().stream()
+                    .map(Permission::kind)
+                    .anyMatch(kind -> kind == AccessKind.SCHEMA || kind == AccessKind.INCIDENT)) {
+                return EntryCodec.LEVEL_OF_PLANS;
+            }
             if (permissions.all().stream().anyMatch(granted -> granted.profile().isPresent())) {
                 return EntryCodec.LEVEL_OF_TEAMS;
             }

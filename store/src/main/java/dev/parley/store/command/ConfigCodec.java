@@ -24,6 +24,7 @@ final class ConfigCodec {
     private static final int REPORT_CONFIG = 70;
     private static final int PROPOSE_IF_UNCHANGED = 71;
     private static final int PROPOSE_CHECKED = 72;
+    private static final int PROPOSE_ROLLBACK = 73;
 
     private static final int PROPOSED = 65;
     private static final int SCHEMA_STORED = 66;
@@ -47,13 +48,10 @@ final class ConfigCodec {
                 propose.plan().ifPresent(plan -> plan.writeTo(out));
                 propose.unchanged().writeTo(out);
             }
-            case ConfigCommand.ProposeChecked propose -> {
-                writeProposal(out.u8(PROPOSE_CHECKED), propose.proposal());
-                out.flag(propose.plan().isPresent());
-                propose.plan().ifPresent(plan -> plan.writeTo(out));
-                out.flag(propose.unchanged().isPresent());
-                propose.unchanged().ifPresent(unchanged -> unchanged.writeTo(out));
-                out.i64(propose.checkedRevision());
+            case ConfigCommand.ProposeChecked propose -> writeChecked(out.u8(PROPOSE_CHECKED), propose);
+            case ConfigCommand.ProposeRollback rollback -> {
+                writeChecked(out.u8(PROPOSE_ROLLBACK), rollback.release());
+                out.i64(rollback.restoredRevision());
             }
             case ConfigCommand.CastVote vote ->
                 out.u8(CAST_VOTE).i64(vote.proposal()).flag(vote.ack()).text(vote.reason());
@@ -76,12 +74,8 @@ final class ConfigCodec {
                         readProposal(in),
                         in.flag() ? Optional.of(RolloutPlan.read(in)) : Optional.empty(),
                         UnchangedSince.read(in));
-            case PROPOSE_CHECKED ->
-                new ConfigCommand.ProposeChecked(
-                        readProposal(in),
-                        in.flag() ? Optional.of(RolloutPlan.read(in)) : Optional.empty(),
-                        in.flag() ? Optional.of(UnchangedSince.read(in)) : Optional.empty(),
-                        in.i64());
+            case PROPOSE_CHECKED -> readChecked(in);
+            case PROPOSE_ROLLBACK -> new ConfigCommand.ProposeRollback(readChecked(in), in.i64());
             case CAST_VOTE -> new ConfigCommand.CastVote(in.i64(), in.flag(), in.text());
             case ABORT_PROPOSAL -> new ConfigCommand.AbortProposal(in.i64());
             case PUT_SCHEMA -> new ConfigCommand.PutSchema(in.key(), in.longBytes(Limits.VALUE_BYTES_MAX), in.i64());
@@ -90,6 +84,23 @@ final class ConfigCodec {
                 new ConfigCommand.ReportConfig(in.text(), ConfigScope.read(in), in.i64(), in.flag(), in.text());
             default -> throw new Malformed("unknown command type " + kind);
         };
+    }
+
+    private static void writeChecked(BinaryWriter out, ConfigCommand.ProposeChecked propose) {
+        writeProposal(out, propose.proposal());
+        out.flag(propose.plan().isPresent());
+        propose.plan().ifPresent(plan -> plan.writeTo(out));
+        out.flag(propose.unchanged().isPresent());
+        propose.unchanged().ifPresent(unchanged -> unchanged.writeTo(out));
+        out.i64(propose.checkedRevision());
+    }
+
+    private static ConfigCommand.ProposeChecked readChecked(BinaryReader in) {
+        return new ConfigCommand.ProposeChecked(
+                readProposal(in),
+                in.flag() ? Optional.of(RolloutPlan.read(in)) : Optional.empty(),
+                in.flag() ? Optional.of(UnchangedSince.read(in)) : Optional.empty(),
+                in.i64());
     }
 
     private static void writeProposal(BinaryWriter out, Propose propose) {

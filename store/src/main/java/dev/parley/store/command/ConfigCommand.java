@@ -98,7 +98,7 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
     }
 
     /**
-     * A proposal that affects applications with a schema. It is refused if their layers have changed since the proposer checked them.
+     * A proposal that affects applications with a schema, or layers with secrets. It is refused if what the proposer checked has changed.
      *
      * @param plan of a roll-out; empty for a release
      * @param unchanged the client's own condition
@@ -118,6 +118,28 @@ public sealed interface ConfigCommand extends Command.ClientCommand {
         @Override
         public int sinceLevel() {
             return EntryCodec.LEVEL_OF_APPLICATION_SCHEMAS;
+        }
+    }
+
+    /**
+     * A release that passes protections and freezes if its author has the incident permission. The proposer has verified that each path gets
+     * the stable value that it had at the restored revision, and that each layer from which the release deletes had entries then.
+     */
+    record ProposeRollback(ProposeChecked release, long restoredRevision) implements ConfigCommand {
+        public ProposeRollback {
+            if (release.plan().isPresent() || restoredRevision < 1) {
+                throw new IllegalArgumentException("a rollback needs a revision, and cannot have stages");
+            }
+        }
+
+        @Override
+        public Precondition precondition() {
+            return release.precondition();
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_PLANS;
         }
     }
 

@@ -19,6 +19,7 @@ public record EmergencyOverride(String reason, Command.ClientCommand command) im
         return command instanceof ConfigCommand.Propose
                 || command instanceof ConfigCommand.ProposeIfUnchanged
                 || command instanceof ConfigCommand.ProposeChecked
+                || command instanceof ConfigCommand.ProposeRollback
                 || command instanceof ConfigCommand.PutSchema
                 || command instanceof ConfigCommand.DeleteSchema
                 || command instanceof RolloutCommand.ProposeRollout

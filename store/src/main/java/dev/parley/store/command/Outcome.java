@@ -180,14 +180,17 @@ public sealed interface Outcome {
     /** The refusals that concern protections, freezes and reviews. */
     sealed interface ProtectionRefused extends Refused {}
 
+    /** A freeze or a protection covers the change. */
+    sealed interface Restricted extends ProtectionRefused {}
+
     @StoredAs(155)
-    record Frozen(Key path, ProtectedScope scope, String comment) implements ProtectionRefused {}
+    record Frozen(Key path, ProtectedScope scope, String comment) implements Restricted {}
 
     @StoredAs(156)
-    record NeedsReview(Key path, ProtectedScope scope) implements ProtectionRefused {}
+    record NeedsReview(Key path, ProtectedScope scope) implements Restricted {}
 
     @StoredAs(157)
-    record NeedsRollout(Key path, ProtectedScope scope, Duration firstStageMin) implements ProtectionRefused {}
+    record NeedsRollout(Key path, ProtectedScope scope, Duration firstStageMin) implements Restricted {}
 
     /** The command depends on the identity of users, but access control is not enforced. */
     @StoredAs(158)

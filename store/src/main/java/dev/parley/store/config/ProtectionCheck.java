@@ -11,6 +11,7 @@ import dev.parley.store.view.Access;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ConfigProposal;
+import dev.parley.store.view.IncidentRights;
 import dev.parley.store.view.Protections;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
@@ -65,28 +66,36 @@ public final class ProtectionCheck {
                 exemptions);
     }
 
+    /** The check for changes to the schemas of these prefixes. */
+    public static ProtectionCheck ofSchemas(MapView view, long revision, List<Key> prefixes) {
+        return new ProtectionCheck(
+                view, revision, prefixes, (scope, schema) -> new SchemaScope(schema).overlaps(scope), Optional.empty());
+    }
+
     /** Why the user may not put or delete the schema of a prefix. */
     public static Optional<Outcome> schemaRefusal(MapView view, long revision, Key prefix, String user) {
-        var check = new ProtectionCheck(
-                view,
-                revision,
-                List.of(prefix),
-                (scope, schema) -> new SchemaScope(schema).overlaps(scope),
-                Optional.empty());
+        ProtectionCheck check = ofSchemas(view, revision, List.of(prefix));
         return check.freezeRefusal().or(() -> check.approvalRefusal(user, 0));
     }
 
     /** Why a proposal may not be made, or may not be committed now. */
     public static Optional<Outcome> refusal(
             MapView view, long revision, ConfigProposal proposal, Optional<Census> census) {
-        if (proposal.clearance().flatMap(Clearance::emergency).isPresent()) {
+        if (proposal.clearance().flatMap(Clearance::emergency).isPresent()
+                || isPermittedRollback(view, revision, proposal)) {
             return Optional.empty();
         }
         ProtectionCheck check = ofPaths(view, revision, proposal.paths()).with(census);
         return check.freezeRefusal()
-                .or(() -> proposal.clearance().flatMap(check::reviewRefusal))
+                .or(() -> proposal.clearance().filter(Clearance::isReviewed).flatMap(check::reviewRefusal))
                 .or(() -> check.approvalRefusal(proposal.author(), approvals(proposal.clearance())))
                 .or(() -> check.planRefusal(proposal.plan()));
+    }
+
+    private static boolean isPermittedRollback(MapView view, long revision, ConfigProposal proposal) {
+        return proposal.clearance().filter(Clearance::isRollback).isPresent()
+                && IncidentRights.of(view, revision, proposal.author()).mayRollBack(proposal.paths())
+                && EmptiedLayers.first(view, revision, proposal.changes()).isEmpty();
     }
 
     private Optional<Outcome> reviewRefusal(Clearance clearance) {

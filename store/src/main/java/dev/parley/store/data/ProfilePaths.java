@@ -52,6 +52,13 @@ public final class ProfilePaths {
                 .orElseGet(() -> prefix.size() == 0 || Bounds.isName(prefix.utf8()));
     }
 
+    /** All paths of the application whose schema is stored at the path; empty for any other path. */
+    public static Optional<KeyRange> describedBySchema(Key path) {
+        return applicationOf(path.bytes())
+                .filter(application -> path.toString().equals(application + "/" + SCHEMA))
+                .map(application -> KeyRange.prefix(Bytes.utf8(application + "/")));
+    }
+
     private static Optional<String> applicationOf(Bytes path) {
         String text = path.utf8();
         return Optional.of(text.substring(0, Math.max(0, text.indexOf('/')))).filter(Bounds::isName);

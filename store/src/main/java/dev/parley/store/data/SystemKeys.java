@@ -70,6 +70,7 @@ import java.util.HexFormat;
  *   config-series/ kind path    which items of a path are archived, see {@link ArchiveSeries}
  *   config-item/ kind path n    one of them
  *   config-surplus/ sequence    an item that is no longer among the newest of its path, in the order in which they expire
+ *   secret-write/ layer         8 newest revision that may have written or staged a secret, see {@link dev.parley.store.view.SecretWrites}
  *   schemas                     8 newest revision that changed a schema
  *   answer/ SHA-256             a remembered answer, by the hash of its Idempotency-Key, see {@link RememberedAnswers}
  *   answered/ sequence          the same in the order they were given
@@ -279,6 +280,10 @@ public final class SystemKeys {
 
     public static Bytes applicationChange(String application) {
         return appended(APPLICATION_CHANGE, Bytes.utf8(application));
+    }
+
+    public static Bytes secretWrite(String layer) {
+        return Bytes.utf8("secret-write/" + layer);
     }
 
     public static Bytes configItem(Bytes series, long ordinal) {

@@ -5,6 +5,7 @@ import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigCommand.CastVote;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
@@ -31,6 +32,7 @@ import dev.parley.store.view.Locks;
 import dev.parley.store.view.Members;
 import dev.parley.store.view.RolloutPart;
 import dev.parley.store.view.Rollouts;
+import dev.parley.store.view.SecretWrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +68,16 @@ final class ConfigHandler {
                         checked.unchanged(),
                         checked.checkedRevision(),
                         emergencyClearance(submission));
+            case ConfigCommand.ProposeRollback(ConfigCommand.ProposeChecked release, long restored) ->
+                propose(
+                        run,
+                        submission,
+                        release.proposal(),
+                        Optional.empty(),
+                        release.unchanged(),
+                        release.checkedRevision(),
+                        emergencyClearance(submission)
+                                .or(() -> Optional.of(Clearance.ofRollback(submission.author(), restored))));
             case CastVote vote -> vote(run, vote);
             case ConfigCommand.AbortProposal abort -> abort(run, abort);
             case ConfigCommand.PutSchema put ->
@@ -210,7 +222,7 @@ final class ConfigHandler {
             if (refusal.isPresent()) {
                 end(run, voted, new Verdict.Refused(refusal.get()), List.of());
             } else {
-                commit(run, voted);
+                commit(run, withoutUnusedRollback(run, voted));
             }
         } else if (voted.isImpossible()) {
             end(run, voted, new Verdict.Rejected(), List.of());
@@ -219,16 +231,33 @@ final class ConfigHandler {
         }
     }
 
+    /** The history and the events mention the incident permission only if the change would have been refused without it. */
+    private static ConfigProposal withoutUnusedRollback(BatchContext run, ConfigProposal proposal) {
+        if (proposal.clearance().filter(Clearance::isRollback).isEmpty()) {
+            return proposal;
+        }
+        ConfigProposal ordinary = proposal.withoutClearance();
+        Optional<Census> census = Rollouts.census(run.map(), proposal.id());
+        return ProtectionCheck.refusal(run.map(), run.revision(), ordinary, census)
+                        .isPresent()
+                ? proposal
+                : ordinary;
+    }
+
     private static Optional<Outcome> schemaRefusal(BatchContext run, ConfigProposal proposal) {
         return ConfigSchemas.revision(run.map()) == proposal.schemaRevision()
                 ? Optional.empty()
                 : Optional.of(new Outcome.Superseded("the schemas changed while the proposal was voted on"));
     }
 
-    /** @param validAt a revision at which the proposer's check of the applications' schemas is known to have held */
+    /** @param validAt a revision at which the proposer's checks of schemas and secrets are known to have held */
     private static Optional<Outcome> outdatedCheck(BatchContext run, ConfigProposal proposal, long validAt) {
-        return run.hasApplicationSchemas() && ApplicationSchemas.isOutdated(run.map(), proposal.changes(), validAt)
-                ? Optional.of(ApplicationSchemas.CHECK_OUTDATED)
+        if (run.hasApplicationSchemas() && ApplicationSchemas.isOutdated(run.map(), proposal.changes(), validAt)) {
+            return Optional.of(ApplicationSchemas.CHECK_OUTDATED);
+        }
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_PLANS
+                        && SecretWrites.isOutdated(run.map(), proposal.changes(), validAt)
+                ? Optional.of(SecretWrites.CHECK_OUTDATED)
                 : Optional.empty();
     }
 
@@ -245,6 +274,9 @@ final class ConfigHandler {
         if (run.hasApplicationSchemas()) {
             ApplicationSchemas.recordCommit(
                     run.map(), proposal.changes(), proposal.plan().isPresent(), run.nextRevision());
+        }
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_PLANS) {
+            SecretWrites.recordCommit(run.map(), proposal.changes(), run.nextRevision());
         }
         if (proposal.plan().isPresent()) {
             Verdict begun = new Verdict.Committed(run.nextRevision());
@@ -283,6 +315,9 @@ final class ConfigHandler {
             proposal.clearance()
                     .flatMap(Clearance::emergency)
                     .ifPresent(emergency -> ProtectionEvents.emergency(run, emergency, proposal.paths()));
+            proposal.clearance()
+                    .filter(Clearance::isRollback)
+                    .ifPresent(rollback -> ProtectionEvents.rollback(run, proposal, rollback.restoredRevision()));
         }
         if (!(verdict instanceof Verdict.Committed) || proposal.plan().isEmpty()) {
             RolloutPart.removeAll(run.map(), proposal.id());

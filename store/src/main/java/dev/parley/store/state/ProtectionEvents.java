@@ -5,6 +5,7 @@ import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.data.Key;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterEvents.Field;
+import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Review;
 import java.util.List;
 
@@ -48,6 +49,18 @@ final class ProtectionEvents {
                 summary(paths),
                 new Field("author", emergency.user()),
                 new Field("reason", emergency.reason()));
+    }
+
+    /** A rollback has passed a protection or a freeze with the incident permission. */
+    static void rollback(BatchContext run, ConfigProposal proposal, long restoredRevision) {
+        ConfigEvents.add(
+                run,
+                "config_rolled_back",
+                ConfigEvents.touching(proposal.paths()),
+                summary(proposal.paths()),
+                new Field("author", proposal.author()),
+                new Field("restores", Long.toString(restoredRevision)),
+                new Field("comment", proposal.comment()));
     }
 
     private static List<Field> summary(List<Key> paths) {

@@ -23,6 +23,7 @@ import dev.parley.store.command.QuotaCommand;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.WithCensus;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -32,6 +33,7 @@ import dev.parley.store.data.MapView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -62,10 +64,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case LockCommand lock -> of(lock);
             case ConfigCommand config -> of(config);
             case RolloutCommand rollout -> of(rollout);
-            case ProtectionCommand protection ->
-                protection.selection().scopes().stream()
-                        .map(scope -> Need.of(Verb.MANAGE, AccessKind.CONFIG, scope.enclosingRange()))
-                        .toList();
+            case ProtectionCommand protection -> of(protection);
             case ReviewCommand review -> new ReviewNeeds(view, revision, user).of(review);
             case EmergencyOverride override -> ofEmergency(of(override.command()));
             case WithCensus counted -> of(counted.command());
@@ -239,7 +238,17 @@ public record CommandNeeds(MapView view, long revision, String user) {
                 .findFirst());
     }
 
-    private static List<Need> of(ConfigCommand command) {
+    private List<Need> of(ProtectionCommand command) {
+        boolean isFreeze = command instanceof ProtectionCommand.Freeze || command instanceof ProtectionCommand.Unfreeze;
+        IncidentRights incident = IncidentRights.of(view, revision, user);
+        return command.selection().scopes().stream()
+                .map(scope -> isFreeze && incident.mayFreeze(scope)
+                        ? new Need.Somewhere(Verb.WRITE, AccessKind.INCIDENT)
+                        : Need.of(Verb.MANAGE, AccessKind.CONFIG, scope.enclosingRange()))
+                .toList();
+    }
+
+    private List<Need> of(ConfigCommand command) {
         return switch (command) {
             case ConfigCommand.Propose propose ->
                 write(propose.changes().stream().map(ConfigCommand.ConfigChange::path));
@@ -250,12 +259,16 @@ public record CommandNeeds(MapView view, long revision, String user) {
                                 propose.unchanged().ranges().stream()
                                         .map(range -> Need.of(Verb.READ, AccessKind.CONFIG, range)))
                         .toList();
-            case ConfigCommand.ProposeChecked propose -> ofChecked(propose);
+            case ConfigCommand.ProposeChecked propose -> ofChecked(propose, this::may);
+            // Without the incident permission, it is an ordinary release.
+            case ConfigCommand.ProposeRollback rollback -> of(rollback.release());
             // Nodes vote, and end what they proposed for somebody. No request makes these.
             case ConfigCommand.CastVote vote -> List.of();
             case ConfigCommand.AbortProposal abort -> List.of();
-            case ConfigCommand.PutSchema put -> List.of(ofSchema(put.prefix()));
-            case ConfigCommand.DeleteSchema delete -> List.of(ofSchema(delete.prefix()));
+            case ConfigCommand.PutSchema put ->
+                List.of(toChangeSchema(KeyRange.prefix(put.prefix().bytes()), this::may));
+            case ConfigCommand.DeleteSchema delete ->
+                List.of(toChangeSchema(KeyRange.prefix(delete.prefix().bytes()), this::may));
             case ConfigCommand.ReportConfig report ->
                 List.of(Need.of(Verb.READ, AccessKind.CONFIG, report.scope().range()));
         };
@@ -292,28 +305,42 @@ public record CommandNeeds(MapView view, long revision, String user) {
         List<Need> needs = new ArrayList<>(ordinary);
         for (Need need : ordinary) {
             if (need instanceof Need.Of of && of.verb() == Verb.WRITE) {
-                needs.add(Need.of(Verb.MANAGE, of.kind(), of.range()));
+                needs.add(Need.of(Verb.MANAGE, AccessKind.CONFIG, of.range()));
             }
         }
         return needs;
     }
 
-    static Need ofSchema(Key prefix) {
-        return Need.of(Verb.MANAGE, AccessKind.CONFIG, KeyRange.prefix(prefix.bytes()));
+    private boolean may(Need need) {
+        return Access.rights(view, user, revision).missing(need).isEmpty();
     }
 
-    /** Whoever may only write values must not be able to loosen the rules for them. */
-    public static Need ofApplicationSchema(String application) {
-        return ofSchema(Key.of(application + "/"));
+    /**
+     * Whoever may only write values must not be able to loosen the rules for them. Either {@code write schema} or {@code manage config}
+     * suffices, and a refusal names the latter.
+     *
+     * @param may tests the user's permissions
+     */
+    public static Need toChangeSchema(KeyRange paths, Predicate<Need> may) {
+        Need narrow = Need.of(Verb.WRITE, AccessKind.SCHEMA, paths);
+        return may.test(narrow) ? narrow : Need.of(Verb.MANAGE, AccessKind.CONFIG, paths);
+    }
+
+    public static Need ofApplicationSchema(String application, Predicate<Need> may) {
+        return toChangeSchema(KeyRange.prefix(Bytes.utf8(application + "/")), may);
     }
 
     static List<Need> ofChecked(ConfigCommand.ProposeChecked propose) {
-        List<Need> needs = new ArrayList<>(of(propose.proposal()));
+        return ofChecked(propose, need -> false);
+    }
+
+    private static List<Need> ofChecked(ConfigCommand.ProposeChecked propose, Predicate<Need> may) {
+        List<Need> needs = new ArrayList<>(write(propose.proposal().paths().stream()));
         propose.unchanged().stream()
                 .flatMap(unchanged -> unchanged.ranges().stream())
                 .forEach(range -> needs.add(Need.of(Verb.READ, AccessKind.CONFIG, range)));
         ApplicationSchemas.redefinedBy(propose.proposal().changes())
-                .forEach(application -> needs.add(ofApplicationSchema(application)));
+                .forEach(application -> needs.add(ofApplicationSchema(application, may)));
         return needs;
     }
 

@@ -123,17 +123,25 @@ public record ConfigProposal(
     public ConfigProposal with(Vote vote) {
         List<Vote> more = new ArrayList<>(votes);
         more.add(vote);
-        return copy(changes, more, verdict);
+        return copy(changes, more, verdict, clearance);
     }
 
     /** The values are in {@link Keyspace#CONFIG}, or nowhere. */
     public ConfigProposal ended(Verdict end) {
         List<ConfigChange> paths =
                 changes.stream().map(ConfigChange::withoutValue).toList();
-        return copy(paths, votes, end);
+        return copy(paths, votes, end, clearance);
     }
 
-    private ConfigProposal copy(List<ConfigChange> otherChanges, List<Vote> otherVotes, Verdict otherVerdict) {
+    public ConfigProposal withoutClearance() {
+        return copy(changes, votes, verdict, Optional.empty());
+    }
+
+    private ConfigProposal copy(
+            List<ConfigChange> otherChanges,
+            List<Vote> otherVotes,
+            Verdict otherVerdict,
+            Optional<Clearance> otherClearance) {
         return new ConfigProposal(
                 id,
                 node,
@@ -151,7 +159,7 @@ public record ConfigProposal(
                 otherVerdict,
                 plan,
                 otherVerdict instanceof Verdict.Pending ? unchanged : Optional.empty(),
-                clearance);
+                otherClearance);
     }
 
     Bytes encode() {

@@ -71,6 +71,8 @@ public final class References {
     }
 
     private static boolean isWithin(Permission permission, KeyRange paths) {
-        return permission.kind().hasProfiles() && !permission.range().isEmpty() && paths.contains(permission.range());
+        return permission.kind().namesConfigPaths()
+                && !permission.range().isEmpty()
+                && paths.contains(permission.range());
     }
 }

@@ -57,7 +57,7 @@ public final class ConfigJson {
         return state.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Writes a change's review, emergency and accepted risks into an object that has begun. */
+    /** Writes a change's review, emergency, restored revision and accepted risks into an object that has begun. */
     public static void clearance(JsonWriter json, Clearance clearance) {
         if (clearance.isReviewed()) {
             json.name("review").text(Long.toString(clearance.review()));
@@ -69,6 +69,9 @@ public final class ConfigJson {
                 json.name("emergency_by").text(emergency.user());
             }
         });
+        if (clearance.isRollback()) {
+            json.name("restores").number(clearance.restoredRevision());
+        }
         if (!clearance.untriedAcceptedBy().isEmpty()) {
             texts(json, "untried_accepted_by", clearance.untriedAcceptedBy());
         }

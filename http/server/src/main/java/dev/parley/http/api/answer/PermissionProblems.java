@@ -81,6 +81,9 @@ public final class PermissionProblems {
             return needed.verb() == Verb.READ ? "inspect the cluster" : "perform this operation on the cluster";
         }
         String name = needed.range().start().utf8();
+        if (kind == AccessKind.INCIDENT) {
+            return "act on an incident in " + (name.isEmpty() ? "the whole configuration" : name);
+        }
         String target;
         if (needed.range().onlyKey().isEmpty()) {
             target = "all " + plural(kind) + (name.isEmpty() ? "" : " with the prefix " + name);

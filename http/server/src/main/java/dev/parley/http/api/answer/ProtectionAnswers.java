@@ -4,7 +4,6 @@ import dev.parley.http.message.Durations;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.Command;
-import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.ProtectionPolicy;
@@ -67,11 +66,11 @@ public final class ProtectionAnswers {
     }
 
     /** What a protection or a freeze requires, as a further sentence of another refusal. */
-    public static String requirement(Outcome.Refused refusal, Outcomes.Asked asked) {
+    public static String requirement(Outcome.Restricted refusal, Outcomes.Asked asked) {
         return switch (refusal) {
             case Outcome.NeedsReview review -> reviewRule(asked.unconditional());
             case Outcome.NeedsRollout rollout -> rolloutRule(asked.unconditional(), rollout.firstStageMin());
-            default -> "A freeze covers the change too.";
+            case Outcome.Frozen frozen -> "A freeze covers the change too.";
         };
     }
 
@@ -95,10 +94,6 @@ public final class ProtectionAnswers {
     }
 
     private static String reviewRule(Command command) {
-        if (command instanceof ConfigCommand.PutSchema || command instanceof ConfigCommand.DeleteSchema) {
-            return "A change to the schema of a prefix cannot be reviewed. Make the change as an exempt user,"
-                    + " or declare an emergency.";
-        }
         return command instanceof RolloutCommand.SteerRollout
                 ? "The roll-out lacks the required approvals. Abort it and request a review."
                 : "Another user must approve the change.";

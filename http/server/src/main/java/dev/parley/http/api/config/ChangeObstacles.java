@@ -30,13 +30,15 @@ import java.util.stream.Stream;
 final class ChangeObstacles {
     private ChangeObstacles() {}
 
-    private record Obstacle(ProblemType problem, String type, Key path, Outcome.Refused refusal) {}
+    private record Obstacle(ProblemType problem, String type, Key path, Outcome.Restricted refusal) {}
 
     static void write(
             JsonWriter json, Caller caller, OpenRead read, ConfigProposer.Request change, Optional<Census> census) {
         json.name("obstacles").array();
         firstForbidden(caller, change.paths(), change).ifPresent(path -> write(json, "permission-denied", path));
-        find(caller, read, change, census).forEach(obstacle -> write(json, obstacle.type(), obstacle.path()));
+        if (!RollbackClaim.verify(caller, read, change).passesProtections()) {
+            find(caller, read, change, census).forEach(obstacle -> write(json, obstacle.type(), obstacle.path()));
+        }
         json.endArray();
     }
 
@@ -57,7 +59,13 @@ final class ChangeObstacles {
                     .filter(obstacle -> obstacle.problem() != refusal.type())
                     .map(obstacle -> " " + ProtectionAnswers.requirement(obstacle.refusal(), asked))
                     .collect(Collectors.joining());
-            return refusal.withDetail(refusal.detail() + others).with(json -> {
+            String emptied = RollbackClaim.verify(request.caller(), read, change)
+                    .emptiedLayer()
+                    .map(layer -> " The incident permission does not apply, because "
+                            + (layer.isEmpty() ? "the configuration" : layer)
+                            + " was empty at that revision, or would be empty afterwards.")
+                    .orElse("");
+            return refusal.withDetail(refusal.detail() + others + emptied).with(json -> {
                 json.name("obstacles").array();
                 for (Obstacle obstacle : obstacles) {
                     json.object().name("type").text(obstacle.type());
@@ -94,7 +102,8 @@ final class ChangeObstacles {
         return Stream.concat(
                         paths.stream().filter(path -> !caller.may(Need.of(Verb.WRITE, AccessKind.CONFIG, path))),
                         ApplicationSchemas.redefinedBy(change.changes()).stream()
-                                .filter(application -> !caller.may(CommandNeeds.ofApplicationSchema(application)))
+                                .filter(application ->
+                                        !caller.may(CommandNeeds.ofApplicationSchema(application, caller::may)))
                                 .map(ApplicationSchemas::pathOf))
                 .findFirst();
     }

@@ -105,10 +105,14 @@ public record ConfigChanges(
         }
     }
 
-    /** Checks the caller's permissions and the individual values of a new change. */
-    public void validate(ApiRequest request, ConfigProposer.Request change) {
+    /**
+     * Checks the caller's permissions and the individual values of a new change.
+     *
+     * @return the revision at which the change was checked against unsealing, or 0
+     */
+    public long validate(ApiRequest request, ConfigProposer.Request change) {
         requireRights(request.caller(), Verb.WRITE, change);
-        UnsealGuard.check(request, change.changes(), change.timeout());
+        long checkedRevision = UnsealGuard.check(request, change.changes(), change.timeout());
         if (change.changes().stream().flatMap(wanted -> wanted.json().stream()).anyMatch(SealedText::occursIn)) {
             // The voters do not check the content of secrets, so this node must know the newest schemas.
             new ReadLevel(false, 0, Optional.empty(), change.timeout())
@@ -116,8 +120,9 @@ public record ConfigChanges(
                     .close();
         }
         requireValid(request.caller(), change);
-        ApplicationSchemas.redefinedBy(change.changes())
-                .forEach(application -> request.caller().require(CommandNeeds.ofApplicationSchema(application)));
+        ApplicationSchemas.redefinedBy(change.changes()).forEach(application -> request.caller()
+                .require(CommandNeeds.ofApplicationSchema(application, request.caller()::may)));
+        return checkedRevision;
     }
 
     public static Agreed requireCommitted(

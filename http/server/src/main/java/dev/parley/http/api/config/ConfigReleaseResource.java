@@ -48,8 +48,8 @@ public final class ConfigReleaseResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         ReleaseBody release = JsonObject.read(request, content, body -> {
-            body.only(List.of("changes", "comment", "unchanged"));
-            return ReleaseBody.read(request, body);
+            body.only(List.of("changes", "comment", "unchanged", "restores"));
+            return ReleaseBody.read(request, body).restoring(body);
         });
         if (ConfigChanges.isDryRun(params)) {
             return new DryRun(agreements, request)

@@ -19,11 +19,31 @@ import dev.parley.store.rollout.RolloutPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** The fields that the bodies of releases and roll-outs share. */
-public record ReleaseBody(List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged) {
+/**
+ * The fields that the bodies of releases and roll-outs share.
+ *
+ * @param restores the revision whose values the changes claim to restore, see {@link RollbackClaim}
+ */
+public record ReleaseBody(
+        List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged, OptionalLong restores) {
     /** The comment and the stages are stored with every path. This bounds their sum for proposals of more than 1,000 changes. */
     private static final int REPEATED_BYTES_MAX = 16 << 20;
+
+    public ReleaseBody(List<ConfigChange> changes, String comment, Optional<UnchangedSince> unchanged) {
+        this(changes, comment, unchanged, OptionalLong.empty());
+    }
+
+    /** A copy with the claim that every change gives its path the value that it had at the revision. */
+    public ReleaseBody restoring(long revision) {
+        return new ReleaseBody(changes, comment, unchanged, OptionalLong.of(revision));
+    }
+
+    /** A copy with the claim in the field {@code restores}, if there is one. Roll-outs and reviews ignore that field. */
+    public ReleaseBody restoring(JsonObject body) {
+        return body.number("restores", 1, Numbers.MAX).map(this::restoring).orElse(this);
+    }
 
     /** @param body whose unknown fields the caller has refused */
     public static ReleaseBody read(Request request, JsonObject body) {
@@ -132,6 +152,6 @@ public record ReleaseBody(List<ConfigChange> changes, String comment, Optional<U
         }
         ConfigProposer.Request release = ConfigResource.change(params, changes, Conditions.of(request), comment)
                 .onlyIf(unchanged);
-        return plan.map(release::inStages).orElse(release);
+        return plan.map(release::inStages).orElseGet(() -> release.restoring(restores));
     }
 }

@@ -1,6 +1,7 @@
 package dev.parley.http.api.review;
 
 import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.read.OpenRead;
@@ -49,6 +50,11 @@ import java.util.stream.Stream;
 public final class ConfigProtectionResource implements Resource {
     private static final RouteRights RIGHTS = RouteRights.of(
             (request, none) -> List.of(new Need.Somewhere(RouteRights.adminVerb(request), AccessKind.CONFIG)));
+
+    /** Either of two permissions allows a freeze, so its handlers check them. */
+    private static final RouteRights FREEZE_RIGHTS = RouteRights.of((request, none) ->
+            request.changes() ? List.of() : List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)));
+
     private static final List<String> PARAMETERS = List.of("profiles", "prefix", "timeout");
     private static final Duration FIRST_STAGE_MIN_DEFAULT = Duration.ofMinutes(1);
     private static final int BODY_BYTES_MAX = 64 << 10;
@@ -60,10 +66,10 @@ public final class ConfigProtectionResource implements Resource {
                         .get(ctx -> list(ctx, Protections::all))
                         .put(this::protect)
                         .delete(ctx -> delete(ctx, ProtectionCommand.Unprotect::new)),
-                Route.replicated("/v1/config-freezes", RIGHTS, AuditClass.CONTROL)
+                Route.replicated("/v1/config-freezes", FREEZE_RIGHTS, AuditClass.CONTROL)
                         .get(ctx -> list(ctx, Protections::freezes))
                         .put(this::freeze)
-                        .delete(ctx -> delete(ctx, ProtectionCommand.Unfreeze::new)));
+                        .delete(this::unfreeze));
     }
 
     private Answer protect(Context ctx) {
@@ -75,8 +81,20 @@ public final class ConfigProtectionResource implements Resource {
         return submit(request, params, new ProtectionCommand.Protect(selection, policy), content);
     }
 
+    private static void requireMayFreeze(Caller caller) {
+        Need incident = new Need.Somewhere(Verb.WRITE, AccessKind.INCIDENT);
+        Need manage = new Need.Somewhere(Verb.MANAGE, AccessKind.CONFIG);
+        caller.require(!caller.may(manage) && caller.may(incident) ? incident : manage);
+    }
+
+    private Answer unfreeze(Context ctx) {
+        requireMayFreeze(ApiRequest.of(ctx).caller());
+        return delete(ctx, ProtectionCommand.Unfreeze::new);
+    }
+
     private Answer freeze(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
+        requireMayFreeze(request.caller());
         Params params = request.params(List.of("profiles", "prefix", "comment", "timeout"));
         return submit(
                 request,

@@ -115,7 +115,8 @@ public final class ConfigRolloutResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
-            body.only(List.of("changes", "stages", "stop_when", "healthy", "comment", "unchanged", UNTRIED));
+            body.only(
+                    List.of("changes", "stages", "stop_when", "healthy", "comment", "unchanged", "restores", UNTRIED));
             ReleaseBody release = ReleaseBody.read(request, body);
             RolloutPlan plan = RolloutBody.plan(
                     body,

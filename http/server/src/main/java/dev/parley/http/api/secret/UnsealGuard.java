@@ -3,6 +3,8 @@ package dev.parley.http.api.secret;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.StoredSecret;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -11,9 +13,15 @@ import dev.parley.http.appconfig.EntryLeaf;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.view.Rollouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +34,8 @@ import java.util.stream.Stream;
 
 /**
  * Refuses a change that puts plain text in place of a secret, unless the request insists. Such text is either a placeholder that would
- * break the application, or a new password that would stay in the history. The receiving node makes this check, so it covers every client.
+ * break the application, or a new password that would stay in the history. The receiving node makes this check, so it covers every client,
+ * and {@link dev.parley.store.view.SecretWrites} keeps the result true until the commit.
  */
 public final class UnsealGuard {
     public static final String PARAMETER = "unseal";
@@ -40,8 +49,92 @@ public final class UnsealGuard {
 
     private UnsealGuard() {}
 
-    /** @throws Problem if a change would replace a secret with plain text */
-    public static void check(ApiRequest request, List<ConfigChange> changes, Duration timeout) {
+    /**
+     * Checks a new request against the newest state.
+     *
+     * @return the revision of that state; 0 if no change writes to a layer
+     * @throws Problem if a change would replace a secret with plain text
+     */
+    public static long check(ApiRequest request, List<ConfigChange> changes, Duration timeout) {
+        if (writesByLayer(changes).isEmpty()) {
+            return 0;
+        }
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+            // A repeated request gets its first response, even if the path was sealed since.
+            if (!WriteHeaders.of(request).isAnswered(request.caller(), read.view())) {
+                check(request, read, changes);
+            }
+            return read.revision();
+        }
+    }
+
+    /** Checks the changes of a request against one state. */
+    public static void check(ApiRequest request, OpenRead read, List<ConfigChange> changes) {
+        if (!request.someParams(List.of(PARAMETER)).flag(PARAMETER)) {
+            check(
+                    request.caller(),
+                    read,
+                    changes,
+                    0,
+                    "Seal the new value, or use unseal=true to store it unencrypted.");
+        }
+    }
+
+    /** Checks the changes of a review. Its author has already answered for the secrets that existed at the checked revision. */
+    public static void checkReviewed(Caller caller, OpenRead read, List<ConfigChange> changes, long checkedRevision) {
+        check(caller, read, changes, checkedRevision, "The secret is newer than the review, so request a new review.");
+    }
+
+    private static void check(Caller caller, OpenRead read, List<ConfigChange> changes, long since, String advice) {
+        writesByLayer(changes).forEach((layer, writes) -> {
+            Map<String, Bytes> stable = new HashMap<>();
+            Map<String, Bytes> staged = new HashMap<>();
+            StoredSecret.forEach(read.view(), KeyRange.prefix(Bytes.utf8(layer)), secret -> {
+                if (secret.revision() > since) {
+                    (secret.isStaged() ? staged : stable)
+                            .put(secret.path().toString().substring(layer.length()), secret.json());
+                }
+            });
+            firstUnsealed(stable, writes)
+                    .or(() -> firstUnsealed(staged, writes))
+                    .ifPresent(entry -> {
+                        throw Problem.of(
+                                        ProblemType.WOULD_UNSEAL,
+                                        layer + entry + " would replace a secret with plain text. " + advice)
+                                .with(json -> json.name("path").text(layer + entry));
+                    });
+            requireNoStagedPlainText(caller, read, layer, writes);
+        });
+    }
+
+    /** Nothing checks a roll-out when it finishes, so a secret must wait for one that has plain text under another spelling of its name. */
+    private static void requireNoStagedPlainText(
+            Caller caller, OpenRead read, String layer, Map<String, Bytes> writes) {
+        Map<String, Bytes> secrets = new HashMap<>(writes);
+        secrets.values().removeIf(json -> !SealedText.occursIn(json));
+        if (secrets.isEmpty()) {
+            return;
+        }
+        for (long id : Rollouts.underWay(read.view())) {
+            Map<String, Bytes> staged = new TreeMap<>();
+            for (Key path : Rollouts.find(read.view(), id).orElseThrow().paths()) {
+                if (path.toString().startsWith(layer)) {
+                    Rollouts.stagedValue(read.view(), path, read.revision())
+                            .ifPresent(json -> staged.put(path.toString().substring(layer.length()), json));
+                }
+            }
+            staged.keySet().removeAll(writes.keySet()); // the state machine refuses the same spelling
+            firstUnsealed(secrets, staged).ifPresent(entry -> {
+                throw Outcomes.problem(
+                        new Outcome.InRollout(Key.of(layer + entry), id),
+                        read.revision(),
+                        Outcomes.Asked.NOTHING.byReaderOf(
+                                path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path))));
+            });
+        }
+    }
+
+    private static Map<String, Map<String, Bytes>> writesByLayer(List<ConfigChange> changes) {
         Map<String, Map<String, Bytes>> writesByLayer = new TreeMap<>();
         for (ConfigChange change : changes) {
             String path = change.path().toString();
@@ -49,31 +142,7 @@ public final class UnsealGuard {
                     .computeIfAbsent(layer, absent -> new TreeMap<>())
                     .put(path.substring(layer.length()), json)));
         }
-        if (request.someParams(List.of(PARAMETER)).flag(PARAMETER) || writesByLayer.isEmpty()) {
-            return;
-        }
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
-            if (WriteHeaders.of(request).isAnswered(request.caller(), read.view())) {
-                return; // A repeated request gets its first response, even if the path was sealed since.
-            }
-            writesByLayer.forEach((layer, writes) -> firstUnsealed(secretsOf(read, layer), writes)
-                    .ifPresent(entry -> {
-                        throw Problem.of(
-                                        ProblemType.WOULD_UNSEAL,
-                                        layer + entry + " would replace a secret with plain text. Seal the new"
-                                                + " value, or use unseal=true to store it unencrypted.")
-                                .with(json -> json.name("path").text(layer + entry));
-                    }));
-        }
-    }
-
-    private static Map<String, Bytes> secretsOf(OpenRead read, String layer) {
-        Map<String, Bytes> secrets = new HashMap<>();
-        StoredSecret.forEach(
-                read.view(),
-                KeyRange.prefix(Bytes.utf8(layer)),
-                secret -> secrets.putIfAbsent(secret.path().toString().substring(layer.length()), secret.json()));
-        return secrets;
+        return writesByLayer;
     }
 
     /**

@@ -1,0 +1,94 @@
+package dev.parley.http.api.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.message.JsonReader;
+import dev.parley.http.message.Problem;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.config.EmptiedLayers;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.IncidentRights;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of verifying the field {@code restores} of a release: the claim that every change gives its path the stable value, or the
+ * absence, that it had at that revision. The state machine cannot verify it, because nodes differ in how much of the past they still hold.
+ *
+ * @param passesProtections whether the claim is true and the caller's incident permission covers the release
+ * @param emptiedLayer the prefix of a layer that keeps the permission from applying
+ */
+record RollbackClaim(boolean passesProtections, Optional<String> emptiedLayer) {
+    private static final String FIELD = "/restores";
+    private static final RollbackClaim ORDINARY = new RollbackClaim(false, Optional.empty());
+
+    /** @throws Problem if the claim is false */
+    static RollbackClaim verify(Caller caller, OpenRead read, ConfigProposer.Request change) {
+        if (change.restores().isEmpty()
+                || change.plan().isPresent()
+                || ClusterState.formatLevel(read.view()) < EntryCodec.LEVEL_OF_PLANS) {
+            return ORDINARY;
+        }
+        return ConfigReads.at(read, FIELD, change.restores().getAsLong(), past -> {
+            // Whether the claim is true would reveal a value that the caller may not see.
+            if (!maySeeAll(caller, read, past, change.paths())) {
+                return ORDINARY;
+            }
+            change.changes()
+                    .forEach(wanted ->
+                            requireRestored(past, wanted, change.restores().getAsLong()));
+            if (!IncidentRights.of(read.view(), read.revision(), caller.user()).mayRollBack(change.paths())) {
+                return ORDINARY;
+            }
+            // A layer that did not exist yet could otherwise be deleted piece by piece, up to its last entry.
+            Optional<String> emptied = EmptiedLayers.deletedFrom(change.changes())
+                    .filter(layer -> isEmpty(past, layer))
+                    .findFirst()
+                    .or(() -> EmptiedLayers.first(read.view(), read.revision(), change.changes()));
+            return new RollbackClaim(emptied.isEmpty(), emptied);
+        });
+    }
+
+    private static boolean maySeeAll(Caller caller, OpenRead read, OpenRead past, List<Key> paths) {
+        var redactor = new HistoryRedactor(caller);
+        return paths.stream()
+                .allMatch(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path))
+                        && past.get(Keyspace.CONFIG, path)
+                                .filter(live -> !redactor.redact(read.view(), path, live)
+                                        .equals(live))
+                                .isEmpty());
+    }
+
+    /** Values are compared as JSON, because a client that passes a plan on may format them differently. */
+    private static void requireRestored(OpenRead past, ConfigChange change, long revision) {
+        Optional<JsonNode> former = past.get(Keyspace.CONFIG, change.path())
+                .map(live -> JsonReader.stored(ConfigEntry.of(live).json()));
+        if (!former.equals(change.json().map(JsonReader::stored))) {
+            throw Problem.field(
+                    FIELD,
+                    "The change does not give " + change.path() + " the stable value that it had at revision "
+                            + revision + ".");
+        }
+    }
+
+    private static boolean isEmpty(OpenRead past, String layer) {
+        boolean[] isEmpty = {true};
+        past.scan(Keyspace.CONFIG, KeyRange.prefix(Bytes.utf8(layer)), false, (path, live) -> {
+            isEmpty[0] = false;
+            return false;
+        });
+        return isEmpty[0];
+    }
+}

@@ -1,0 +1,147 @@
+package dev.parley.http.api.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.http.server.HttpReply;
+import dev.parley.http.server.TestServer;
+import dev.parley.store.command.Submission;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.replica.SingleNode;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plain text never wins over a secret that is written at the same time. Requests are written with single quotes in place of double quotes. */
+final class UnsealRaceTest {
+    private static final String LAYER = "/v1/config/orders/prod/";
+    private static final String PLAIN = "'changes':[{'path':'orders/prod/db/password','value':'plain'}]";
+    private static final String STAGES = "'stages':[{'percent':10,'for':'1h'}]";
+
+    private final SingleNode node = SingleNode.start();
+
+    /** Runs between the checks of Dora's next request and its submission. */
+    private final AtomicReference<Runnable> overtaking = new AtomicReference<>(() -> {});
+
+    private final EnforcedServer server = new EnforcedServer(TestServer.start(overtakenReplica(), System::nanoTime));
+    private final String root = server.root();
+    private final String dora = server.user("dora", "read config *", "write config *", "read secret *");
+    private final String sealed = ok(root, "POST /v1/config-seals {'layer':'orders/prod/','value':'hunter2'}")
+            .path("sealed")
+            .toString();
+
+    @AfterEach
+    void stop() {
+        server.close();
+        node.close();
+    }
+
+    private Replica overtakenReplica() {
+        node.useNewestFormat();
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("submit")
+                    && ((Submission) arguments[0]).user().equals("dora")) {
+                overtaking.getAndSet(() -> {}).run();
+            }
+            return method.invoke(node.replica(), arguments);
+        };
+        return (Replica) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Replica.class}, handler);
+    }
+
+    private HttpReply send(String user, String request) {
+        return server.send(request.replace('\'', '"'), user);
+    }
+
+    private JsonNode ok(String user, String request) {
+        HttpReply reply = send(user, request);
+        assertEquals(2, reply.status() / 100, () -> request + ": " + reply.body());
+        return reply.body().isEmpty() ? MissingNode.getInstance() : reply.json();
+    }
+
+    private void refused(String problem, String user, String request) {
+        HttpReply reply = send(user, request);
+        assertEquals(problem, reply.status() < 400 ? reply.body() : reply.problem(), request);
+    }
+
+    private void overtakeWith(String request) {
+        overtaking.set(() -> ok(root, request));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "put, db/password", "put, DB_PASSWORD",
+        "release, db/password", "release, DB_PASSWORD",
+        "rollback, db/password", "rollback, DB_PASSWORD",
+        "roll-out, db/password", "roll-out, DB_PASSWORD"
+    })
+    void aSecretThatOvertakesTheCheckRefusesThePlainText(String way, String spelling) {
+        JsonNode past = ok(root, "PUT " + LAYER + "db/password 'plain'").path("revision");
+        ok(root, "DELETE " + LAYER + "db/password");
+        overtakeWith("PUT " + LAYER + spelling + " " + sealed);
+        refused(
+                "would-unseal",
+                dora,
+                switch (way) {
+                    case "put" -> "PUT " + LAYER + "db/password 'plain'";
+                    case "release" -> "POST /v1/config-releases {" + PLAIN + "}";
+                    case "rollback" -> "POST /v1/config-rollbacks {'prefix':'orders/','revision':" + past + "}";
+                    default -> "POST /v1/config-rollouts {" + PLAIN + "," + STAGES + "}";
+                });
+    }
+
+    @Test
+    void anUnrelatedSecretOrAnInsistentRequestOnlyCausesAnotherCheck() {
+        overtakeWith("PUT " + LAYER + "token " + sealed);
+        ok(dora, "PUT " + LAYER + "pool 1");
+        overtakeWith("PUT " + LAYER + "password " + sealed);
+        ok(dora, "PUT " + LAYER + "password?unseal=true 'plain'");
+    }
+
+    @Test
+    void aRepeatedRequestIsCheckedAgainIfItsFirstAttemptWasOvertaken() {
+        overtakeWith("PUT " + LAYER + "password " + sealed);
+        for (int i = 0; i < 2; i++) {
+            assertEquals(
+                    "would-unseal",
+                    server.server()
+                            .put(LAYER + "password", "1", dora, "Idempotency-Key: once")
+                            .problem());
+        }
+    }
+
+    @Test
+    void aSecretWaitsForARolloutOfPlainTextUnderAnotherSpelling() {
+        overtakeWith("POST /v1/config-rollouts {" + PLAIN + "," + STAGES + "}");
+        refused("in-rollout", dora, "PUT " + LAYER + "DB_PASSWORD " + sealed);
+        ok(dora, "PUT " + LAYER + "token " + sealed);
+    }
+
+    @Test
+    void aStagedSecretCountsBesideTheStableOneOfTheSameEntry() {
+        ok(root, "PUT " + LAYER + "db {'token':" + sealed + "}");
+        ok(
+                root,
+                "POST /v1/config-rollouts {'changes':[{'path':'orders/prod/db','value':{'password':" + sealed + "}}],"
+                        + STAGES + "}");
+        refused("would-unseal", dora, "PUT " + LAYER + "DB_PASSWORD 'plain'");
+    }
+
+    @Test
+    void everyEntryEndsSealedAfterARealRace() {
+        for (int round = 0; round < 50; round++) {
+            String path = LAYER + "password" + round;
+            var plain = CompletableFuture.supplyAsync(() -> send(dora, "PUT " + path + " 'plain'"));
+            ok(root, "PUT " + path + " " + sealed);
+            assertTrue(Set.of(201, 409).contains(plain.join().status()), plain.join()::body);
+            assertEquals(sealed, send(dora, "GET " + path).body());
+        }
+    }
+}

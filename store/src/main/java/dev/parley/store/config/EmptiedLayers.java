@@ -1,0 +1,61 @@
+package dev.parley.store.config;
+
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the layers that a change leaves without entries, which the incident permission does not allow. Every entry was absent at some early
+ * revision, so the permission would otherwise allow deleting anything. For a path outside the layers, its parent counts as the layer.
+ */
+public final class EmptiedLayers {
+    private EmptiedLayers() {}
+
+    /** The prefixes of the layers from which the changes delete an entry. */
+    public static Stream<String> deletedFrom(List<ConfigChange> changes) {
+        return changes.stream()
+                .filter(change -> change.json().isEmpty())
+                .map(change -> layerOf(change.path()))
+                .distinct();
+    }
+
+    /** The prefix of a layer from which the changes delete, and which has no entries afterwards. */
+    public static Optional<String> first(MapView view, long revision, List<ConfigChange> changes) {
+        Set<Key> changed = changes.stream().map(ConfigChange::path).collect(Collectors.toSet());
+        NavigableSet<String> written = changes.stream()
+                .filter(change -> change.json().isPresent())
+                .map(change -> change.path().toString())
+                .collect(Collectors.toCollection(TreeSet::new));
+        return deletedFrom(changes)
+                .filter(layer -> Optional.ofNullable(written.ceiling(layer))
+                        .filter(path -> path.startsWith(layer))
+                        .isEmpty())
+                .filter(layer -> !keepsAnEntry(view, revision, layer, changed))
+                .findFirst();
+    }
+
+    private static boolean keepsAnEntry(MapView view, long revision, String layer, Set<Key> changed) {
+        boolean[] found = {false};
+        view.scan(Keyspace.CONFIG, KeyRange.prefix(Bytes.utf8(layer)), revision, false, (path, live) -> {
+            found[0] = !changed.contains(path);
+            return !found[0];
+        });
+        return found[0];
+    }
+
+    private static String layerOf(Key path) {
+        String text = path.toString();
+        int first = text.indexOf('/');
+        return text.substring(0, Math.max(first, text.indexOf('/', first + 1)) + 1);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.parley.store.view;
+
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.StateMap;
+import dev.parley.store.data.SystemKeys;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps the proposing node's check against unsealing true until the commit, as {@link ApplicationSchemas} does for schemas.
+ *
+ * <p>The state machine knows no JSON, so it records for each layer the last revision that may have written or staged a secret. A proposal
+ * that may put plain text into a layer is refused if that revision is later than its check. A roll-out is checked only when it starts, so a
+ * proposal with a secret is likewise refused if a roll-out has started in its layer since its check.
+ */
+public final class SecretWrites {
+    /** The proposing node responds to this refusal by checking and proposing again. */
+    public static final Outcome.Superseded CHECK_OUTDATED =
+            new Outcome.Superseded("a layer changed while the change was checked for replacing a secret");
+
+    /** Begins every sealed text. The decisions of this class are part of the format, so it has its own copy. */
+    private static final String SEALED = "parley-sealed:";
+
+    private static final Bytes SEALED_STRING = Bytes.utf8("\"" + SEALED);
+
+    private SecretWrites() {}
+
+    /** Whether a proposal of the changes must name the revision of its check. */
+    public static boolean needCheck(MapView view, List<ConfigChange> changes) {
+        return isOutdated(view, changes, 0);
+    }
+
+    /** Whether a check at this revision says nothing about the present state. */
+    public static boolean isOutdated(MapView view, List<ConfigChange> changes, long checkedRevision) {
+        long checked = Math.max(0, checkedRevision);
+        return layers(changes, json -> !json.startsWith(SEALED_STRING)).stream()
+                        .anyMatch(layer -> SystemKeys.number(view, SystemKeys.secretWrite(layer), 0) > checked)
+                || hasRolloutSince(view, layers(changes, SecretWrites::mayContainSecret), checked);
+    }
+
+    private static boolean hasRolloutSince(MapView view, Set<String> layers, long revision) {
+        return !layers.isEmpty()
+                && Rollouts.underWay(view).stream()
+                        .map(id -> Rollouts.find(view, id).orElseThrow())
+                        .filter(rollout -> rollout.begun().getFirst().revision() > revision)
+                        .flatMap(rollout -> rollout.paths().stream())
+                        .flatMap(path -> layerOf(path).stream())
+                        .anyMatch(layers::contains);
+    }
+
+    /** Records a release, or the start of a roll-out. */
+    public static void recordCommit(StateMap map, List<ConfigChange> changes, long revision) {
+        layers(changes, SecretWrites::mayContainSecret)
+                .forEach(layer -> SystemKeys.putNumber(map, SystemKeys.secretWrite(layer), revision));
+    }
+
+    /** An escape sequence could spell the prefix. Mistaking a plain value for a secret only causes another check. */
+    private static boolean mayContainSecret(Bytes json) {
+        String text = json.utf8();
+        return text.contains(SEALED) || text.contains("\\u");
+    }
+
+    private static Set<String> layers(List<ConfigChange> changes, Predicate<Bytes> value) {
+        return changes.stream()
+                .filter(change -> change.json().filter(value).isPresent())
+                .flatMap(change -> layerOf(change.path()).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Optional<String> layerOf(Key path) {
+        String text = path.toString();
+        int second = text.indexOf('/', text.indexOf('/') + 1);
+        return second < 0 ? Optional.empty() : Optional.of(text.substring(0, second + 1));
+    }
+}
