@@ -35,6 +35,10 @@ public record ReleaseBody(
         this(changes, comment, unchanged, OptionalLong.empty());
     }
 
+    public ReleaseBody onlyIf(UnchangedSince condition) {
+        return new ReleaseBody(changes, comment, Optional.of(condition), restores);
+    }
+
     /** A copy with the claim that every change gives its path the value that it had at the revision. */
     public ReleaseBody restoring(long revision) {
         return new ReleaseBody(changes, comment, unchanged, OptionalLong.of(revision));
