@@ -69,4 +69,12 @@ public final class ArchivedHistory {
                 .filter(item -> item.revision() == revision)
                 .map(ConfigHistoryItem.RolloutStep.class::cast);
     }
+
+    /** The previous step of the same roll-out for the same path; empty if it is not kept. */
+    static Optional<ConfigHistoryItem.RolloutStep> stepBefore(MapView view, ConfigHistoryItem.RolloutStep step) {
+        return ArchiveSeries.find(view, ArchiveSeries.Kind.ROLLOUT_STEPS, step.path())
+                .flatMap(series -> series.item(view, series.ordinalAt(view, step.revision() - 1)))
+                .map(ConfigHistoryItem.RolloutStep.class::cast)
+                .filter(former -> former.rollout() == step.rollout());
+    }
 }

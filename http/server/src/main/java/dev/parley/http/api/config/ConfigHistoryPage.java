@@ -11,19 +11,29 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.config.ConfigHistoryItem;
+import dev.parley.store.config.ReplacedValues;
+import dev.parley.store.config.ReplacedValues.Replaced;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Version;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Writes one page of the configuration's history as JSON. A page never splits a revision. */
 final class ConfigHistoryPage {
     private static final int BYTES_MAX = 4 << 20;
+
+    /** The size of a release limits its new values, but one that deletes can replace any amount. Beyond this, old values are omitted. */
+    private static final int BYTES_WITH_OLD_VALUES_MAX = 2 * BYTES_MAX;
+
+    private static final Set<Rollout.State> REVERTED = Set.of(Rollout.State.STOPPED, Rollout.State.ABORTED);
 
     private final JsonWriter json = new JsonWriter(4 << 10);
     private final StateView state;
@@ -62,6 +72,7 @@ final class ConfigHistoryPage {
                 case ConfigHistoryItem.Write write -> write(write);
                 case ConfigHistoryItem.RolloutStep step -> write(step);
             }
+            writeOldValues(item);
             item.clearance().ifPresent(clearance -> ConfigJson.clearance(json, clearance));
             json.end();
         }
@@ -72,7 +83,11 @@ final class ConfigHistoryPage {
     private void write(ConfigHistoryItem.Write write) {
         if (write.version() instanceof Version.Live live) {
             json.name("type").text("put");
-            writeValue(write, ConfigEntry.of(live).json());
+            writeValue(
+                    "value",
+                    write.path(),
+                    write.revision(),
+                    ConfigEntry.of(live).json());
             json.name("version").number(live.version());
         } else {
             json.name("type").text("delete");
@@ -91,7 +106,7 @@ final class ConfigHistoryPage {
         if (!step.reason().isEmpty() && isReasonVisible.computeIfAbsent(step.rollout(), this::maySeeReason)) {
             json.name("reason").text(step.reason());
         }
-        step.value().ifPresent(value -> writeValue(step, value));
+        step.value().ifPresent(value -> writeValue("value", step.path(), step.revision(), value));
         json.name("at").text(Times.format(step.atMillis()));
         step.clearance().ifPresent(clearance -> textUnlessEmpty("author", clearance.author()));
     }
@@ -104,10 +119,28 @@ final class ConfigHistoryPage {
                         .isPresent();
     }
 
-    private void writeValue(ConfigHistoryItem item, Bytes value) {
-        json.name("value")
-                .json(redactor.redact(state, item.path(), item.revision(), value)
-                        .unsafeArray());
+    private void writeOldValues(ConfigHistoryItem item) {
+        boolean isComplete = json.size() < BYTES_WITH_OLD_VALUES_MAX
+                && writeOldValue("previous", item, ReplacedValues.stable(state, item));
+        if (isComplete && item instanceof ConfigHistoryItem.RolloutStep step && REVERTED.contains(step.state())) {
+            isComplete = writeOldValue("reverted", step, ReplacedValues.staged(state, step));
+        }
+        if (!isComplete) {
+            json.name("old_values_omitted").bool(true);
+        }
+    }
+
+    /** Returns false if the value is no longer kept. */
+    private boolean writeOldValue(String name, ConfigHistoryItem item, Replaced replaced) {
+        if (replaced instanceof Replaced.Value(Bytes value, long since)) {
+            writeValue(name, item.path(), since, value);
+        }
+        return !(replaced instanceof Replaced.Unknown);
+    }
+
+    /** @param revision at which the value was written or staged, which decides whether it is withheld */
+    private void writeValue(String name, Key path, long revision, Bytes value) {
+        json.name(name).json(redactor.redact(state, path, revision, value).unsafeArray());
     }
 
     private void textUnlessEmpty(String name, String text) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description =
-                "Shows who changed what, when and why. The newest change comes first, and each line begins with the revision of its release, which parley config undo takes.")
+                "Shows who changed what, when and why, with the old and the new value. The newest change comes first, and each line begins with the revision of its release, which parley config undo takes.")
 public final class ConfigHistoryCommand extends AskingCommand {
     private static final int LIMIT_WITH_SINCE = 10_000;
 
@@ -69,10 +69,14 @@ public final class ConfigHistoryCommand extends AskingCommand {
         List<JsonNode> items = merge(prefixes().stream().map(this::open).toList(), count);
         List<String> columns = new ArrayList<>(List.of("revision", "at", "type", "path", "author"));
         // Most histories have no reviews or emergencies, and their tables need no columns for them.
-        Stream.of("approved_by", "untried_accepted_by", "emergency")
+        Stream.of("approved_by", "untried_accepted_by", "emergency", "restores")
                 .filter(field -> items.stream().anyMatch(item -> item.has(field)))
                 .forEach(columns::add);
-        columns.addAll(List.of("comment", "state", "value"));
+        columns.addAll(List.of("comment", "state", "previous"));
+        if (items.stream().anyMatch(item -> item.has("reverted"))) {
+            columns.add("reverted");
+        }
+        columns.add("value");
         print(items, Listing.table(ConfigHistoryCommand::line, columns.toArray(String[]::new)));
         application.ifPresent(name -> noteUnchanged(name, items));
     }
@@ -153,13 +157,29 @@ public final class ConfigHistoryCommand extends AskingCommand {
             return item.path("revision") + "  " + item.path("at").asText() + "  "
                     + item.path("path").asText() + " in roll-out "
                     + item.path("rollout").asText() + ": "
-                    + item.path("state").asText() + ", stage " + item.path("stage")
+                    + item.path("state").asText() + ", stage " + item.path("stage") + stagedValues(item)
                     + words("  ", item.path("reason")) + authorization(item);
         }
         boolean put = item.path("type").asText().equals("put");
         return item.path("revision") + "  " + item.path("at").asText() + "  "
                 + item.path("path").asText() + (put ? " = " + item.path("value") : " deleted")
+                + (item.has("previous") ? " (was " + item.path("previous") + ")" : "")
                 + words("  by ", item.path("author")) + words("  ", item.path("comment")) + authorization(item);
+    }
+
+    private static String stagedValues(JsonNode step) {
+        if (step.has("old_values_omitted")) {
+            return step.has("value") ? " (" + step.path("value") + ")" : "";
+        }
+        if (!step.has("value") && !step.has("previous") && !step.has("reverted")) {
+            return ""; // an older node does not report the old values
+        }
+        String stable = step.has("previous") ? step.path("previous").toString() : "unset";
+        if (List.of("stopped", "aborted").contains(step.path("state").asText())) {
+            return " (" + (step.has("reverted") ? step.path("reverted") : "deletion") + " reverted to " + stable + ")";
+        }
+        return " (" + (step.has("value") ? step.path("value") : "deleted")
+                + (step.has("previous") ? ", was " + stable : "") + ")";
     }
 
     private static String authorization(JsonNode item) {
