@@ -297,6 +297,9 @@ schemas:
     path: The path of the entry
     type: put, delete or rollout
     value: The new JSON value
+    previous: The stable value before the change; absent if the entry did not exist
+    reverted: The value that a stopped or aborted roll-out withdrew; absent if the roll-out was deleting the entry
+    old_values_omitted: True if previous or reverted may be missing, because the value is no longer kept or the page is too large
     version: The number of puts since the entry was created
     node: The node through which the change was made
     rollout: The id of the roll-out that this step belongs to
@@ -861,6 +864,9 @@ schemas:
     last_revision: The last revision that the restore wrote
   Compacted:
     compacted_revision: The history before this revision has been deleted
+  UsersDeleted:
+    revision: The revision after the deletion
+    consequences: One sentence for each exemption, approval or review that ended, and for each roll-out that was paused
   RoleStored:
     revision: The revision of the change
     warnings: Explanations of permissions that probably do not grant what was intended
@@ -977,6 +983,7 @@ schemas:
     status: The status of the response, or 499 if the client did not wait for it
     revision: The revision that the response reflects, or 0
     request_id: The id of the request
+    comment: The header Parley-Comment of a write
     dropped: Present in place of a request's fields; how many entries the node could not write
     crc: The checksum of the line
   AuditPage:

@@ -382,7 +382,7 @@ access:
   GET /v1/access/issuers:
     {id: listIssuers, does: List the issuers, query: [read], 200: IssuerList}
   DELETE /v1/access/issuers/<name>:
-    {id: deleteIssuer, does: Delete an issuer, needs: "Only the role `root` may delete an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], 204: none}
+    {id: deleteIssuer, does: Delete an issuer, needs: "Only the role `root` may delete an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], headers: [Prefer], 200: UsersDeleted, 204: none}
   PUT /v1/access/users/<name>:
     {id: putUser, does: Create or change a user, ask: /v1/access/users/orders, query: [timeout], body: UserWish, example: {roles: [app-orders]}, 200: AtRevision, 201: AtRevision}
   GET /v1/access/users/<name>:
@@ -418,7 +418,7 @@ access:
   GET /v1/access:
     {id: getAccess, does: Show the access control mode and the current user, query: [read], 200: Access}
   DELETE /v1/access/users/<name>:
-    {id: deleteUser, does: Delete a user, ask: /v1/access/users/orders, query: [timeout], 204: none}
+    {id: deleteUser, does: Delete a user, ask: /v1/access/users/orders, query: [timeout], headers: [Prefer], 200: UsersDeleted, 204: none}
   DELETE /v1/access/roles/<name>:
     {id: deleteRole, does: Delete a role, ask: /v1/access/roles/app-orders, query: [timeout], 204: none}
   PUT /v1/access:

@@ -94,6 +94,7 @@ headers:
   Idempotency-Key: Apply the write only once, however often it is sent; not supported for access tokens
   Last-Event-ID: Resume a stream after the event with this id
   Parley-Author: The author of the write, which is recorded in the history
+  Parley-Comment: The reason for the write, in up to 1,000 characters of percent-encoded UTF-8
   Parley-Client: The name and labels of the client that reads the configuration, such as web-17,zone=a
   Parley-Session: A random name for this run of the client; a client that sends this header must keep reporting during roll-outs
   Parley-Verdict: "How the instance is doing with the version in If-None-Match: trying, healthy, rejected or leaving"
@@ -103,7 +104,7 @@ headers:
   Parley-Uses: The dotted name below which the program reads its values, percent-encoded
   Parley-Snapshot: With revision, the ETag of the poll whose values are read again in another form
   Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7
-  Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait"
+  Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait. When deleting a user or an issuer, return=representation asks for a 200 with the consequences"
   X-Config-Token: A token as Spring Cloud Config clients send it
 
 # Those in parentheses may be missing.
@@ -197,7 +198,7 @@ schemas:
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
   ConfigHistory: {revision: integer, items: [ConfigVersion], more: boolean, next: integer or null, (complete_since): integer}
-  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (restores): integer, (untried_accepted_by): [text]}
+  ConfigVersion: {revision: integer, path: text, type: text, (value): json, (previous): json, (reverted): json, (old_values_omitted): boolean, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (restores): integer, (untried_accepted_by): [text]}
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
   ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
   Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
@@ -323,6 +324,7 @@ schemas:
   Restored: {restored: integer, deleted: integer, first_revision: integer, last_revision: integer, (split): integer}
   Compacted: {compacted_revision: integer}
   AtRevision: {revision: integer}
+  UsersDeleted: {revision: integer, consequences: [text]}
   RoleStored: {revision: integer, (warnings): [text]}
   Role: {name: text, permissions: [text], revision: integer}
   User: {name: text, roles: [text], has_password: boolean, (issuer): text, (claims): {"*": text}, (subject): text, revision: integer}
@@ -348,7 +350,7 @@ schemas:
   Refusal: {user: text, missing: text, times: integer}
   WithoutUser: {kind: text, name: text}
   Refusals: {refusals: [Refusal], without_user: [WithoutUser]}
-  AuditEntry: {"n": integer, time: time, node: text, (user): text, (address): text, (method): text, (route): text, (objects): [text], (more): boolean, (status): integer, (revision): integer, (request_id): text, (dropped): integer, crc: text}
+  AuditEntry: {"n": integer, time: time, node: text, (user): text, (address): text, (method): text, (route): text, (objects): [text], (more): boolean, (status): integer, (revision): integer, (request_id): text, (comment): text, (dropped): integer, crc: text}
   AuditPage: {entries: [AuditEntry], damaged: integer, more: boolean, next: text or null}
   Access: {mode: text, user: text, (roles): [text], (permissions): [text]}
   AccessMode: {mode: text}

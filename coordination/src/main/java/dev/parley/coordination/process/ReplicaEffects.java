@@ -51,7 +51,7 @@ final class ReplicaEffects implements Effects {
         } catch (IllegalArgumentException outOfBounds) {
             return new Effect.Refused(String.valueOf(outOfBounds.getMessage()));
         }
-        var submission = new Submission(command, "process/" + name, Optional.empty(), fences, "", user.name(), "");
+        var submission = new Submission(command, "process/" + name, Optional.empty(), fences, "", user.name(), "", "");
         return switch (replica.submit(submission, TIMEOUT)) {
             case Result.Decided(Outcome outcome, long revision) -> effect(outcome, revision);
             case Result.NotApplied(Replica.Refusal why) -> new Effect.Refused(why.name());

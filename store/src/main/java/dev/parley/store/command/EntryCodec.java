@@ -19,9 +19,10 @@ import java.util.zip.CRC32C;
  *   entry       1 format level | 1 kind | body | 4 CRC32C of all before
  *   open   (1)  16 nonce | 2+n node
  *   batch  (2)  8 writer | 8 number | 8 wall clock, Unix ms | 4 count | count x (4+n submission)
- *   submission  1 flags: 1 author, 2 idempotency, 4 fences, 8 correlation, 16 user, 32 origin | [2+n author] | [2+n key | 2+n fingerprint]
+ *   submission  1 flags: 1 author, 2 idempotency, 4 fences, 8 correlation, 16 user, 32 origin, 64 comment
+ *               | [2+n author] | [2+n key | 2+n fingerprint]
  *               | [4 count | count x (2+n kind | 2+n name | 8 token)] | [2+n correlation] | [2+n user] | [2+n origin]
- *               | command
+ *               | [2+n comment] | command
  * </pre>
  *
  * <p>Level 2 knows the correlation, level 3 what the etcd API needs, level 4 users and their rights, level 5 quotas, roll-outs and where a change of
@@ -80,6 +81,7 @@ public final class EntryCodec {
 
     private static final int HAS_USER = 16;
     private static final int HAS_ORIGIN = 32;
+    private static final int HAS_COMMENT = 64;
 
     private static final int CHECKSUM_BYTES = 4;
     private static final int BATCH_FRAME_BYTES = 1 + 1 + 8 + 8 + 8 + 4 + CHECKSUM_BYTES;
@@ -125,7 +127,8 @@ public final class EntryCodec {
 
     /** What of a submission may be written at an agreed level. */
     public static Submission fit(Submission submission, int agreedLevel) {
-        Submission located = agreedLevel >= Submission.SINCE_LEVEL_OF_ORIGIN ? submission : submission.from("");
+        Submission commented = agreedLevel >= LEVEL_OF_PLANS ? submission : submission.withComment("");
+        Submission located = agreedLevel >= Submission.SINCE_LEVEL_OF_ORIGIN ? commented : commented.from("");
         Submission known = agreedLevel >= AccessCommand.SINCE_LEVEL ? located : located.withoutUser();
         return agreedLevel >= LEVEL_OF_CORRELATION ? known : known.causedBy("");
     }
@@ -139,12 +142,14 @@ public final class EntryCodec {
         boolean correlation = !submission.correlation().isEmpty();
         boolean user = !submission.user().isEmpty();
         boolean origin = !submission.origin().isEmpty();
+        boolean comment = !submission.comment().isEmpty();
         out.u8((author ? HAS_AUTHOR : 0)
                 | (idempotency ? HAS_IDEMPOTENCY : 0)
                 | (fences ? HAS_FENCES : 0)
                 | (correlation ? HAS_CORRELATION : 0)
                 | (user ? HAS_USER : 0)
-                | (origin ? HAS_ORIGIN : 0));
+                | (origin ? HAS_ORIGIN : 0)
+                | (comment ? HAS_COMMENT : 0));
         if (author) {
             out.text(submission.author());
         }
@@ -165,11 +170,14 @@ public final class EntryCodec {
         if (origin) {
             out.text(submission.origin());
         }
+        if (comment) {
+            out.text(submission.comment());
+        }
         CommandCodec.write(out, submission.command());
         int levelOfRest = origin
                 ? Submission.SINCE_LEVEL_OF_ORIGIN
                 : user ? AccessCommand.SINCE_LEVEL : correlation ? LEVEL_OF_CORRELATION : LOWEST_LEVEL;
-        int level = Math.max(submission.command().sinceLevel(), levelOfRest);
+        int level = Math.max(submission.command().sinceLevel(), comment ? LEVEL_OF_PLANS : levelOfRest);
         return new EncodedSubmission(level, out.toBytes());
     }
 
@@ -263,7 +271,8 @@ public final class EntryCodec {
                 | HAS_FENCES
                 | (level >= LEVEL_OF_CORRELATION ? HAS_CORRELATION : 0)
                 | (level >= AccessCommand.SINCE_LEVEL ? HAS_USER : 0)
-                | (level >= Submission.SINCE_LEVEL_OF_ORIGIN ? HAS_ORIGIN : 0);
+                | (level >= Submission.SINCE_LEVEL_OF_ORIGIN ? HAS_ORIGIN : 0)
+                | (level >= LEVEL_OF_PLANS ? HAS_COMMENT : 0);
         if ((flags & ~known) != 0) {
             throw new Malformed("a submission has unknown flags " + flags);
         }
@@ -277,12 +286,13 @@ public final class EntryCodec {
         String correlation = (flags & HAS_CORRELATION) == 0 ? "" : in.text();
         String user = (flags & HAS_USER) == 0 ? "" : in.text();
         String origin = (flags & HAS_ORIGIN) == 0 ? "" : in.text();
+        String comment = (flags & HAS_COMMENT) == 0 ? "" : in.text();
         Command command = CommandCodec.read(in);
         in.expectEnd();
         if (command.sinceLevel() > level) {
             throw new Malformed(
                     "an entry of format level " + level + " contains a command of level " + command.sinceLevel());
         }
-        return new Submission(command, author, idempotency, fences, correlation, user, origin);
+        return new Submission(command, author, idempotency, fences, correlation, user, origin, comment);
     }
 }

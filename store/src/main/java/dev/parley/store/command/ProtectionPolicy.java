@@ -9,6 +9,7 @@ import dev.parley.store.rollout.RolloutPlan;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a protection requires of a change.
@@ -64,6 +65,12 @@ public record ProtectionPolicy(
 
     public boolean acceptsApprover(List<String> roles) {
         return approverRoles.isEmpty() || !Collections.disjoint(approverRoles, roles);
+    }
+
+    public ProtectionPolicy withoutExemptionOf(Set<String> users) {
+        List<String> remaining =
+                exemptUsers.stream().filter(user -> !users.contains(user)).toList();
+        return new ProtectionPolicy(approvals, approverRoles, remaining, firstStageMin, defaultStages);
     }
 
     public void writeTo(BinaryWriter out) {

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param correlation what the events that it causes have in common with the request; empty when not given
  * @param user whose rights count; empty when nobody has said who asks
  * @param origin where a change of rights comes from, for the ledger of these changes: a JSON object as text; empty for every other command
+ * @param comment why the client asks for the command; empty when not given
  */
 public record Submission(
         Command command,
@@ -23,7 +24,8 @@ public record Submission(
         List<Fence> fences,
         String correlation,
         String user,
-        String origin) {
+        String origin,
+        String comment) {
     /** The user that stands for whoever knows the cluster's secret. No other user has a name like that. */
     public static final String OPERATOR = "@operator";
 
@@ -34,21 +36,26 @@ public record Submission(
         Bounds.text("author", author);
         Bounds.text("user", user);
         Bounds.text("origin", origin);
+        Bounds.text("comment", comment);
         fences = Bounds.list("fences", fences, Limits.FENCES_PER_COMMAND_MAX);
     }
 
     public Submission(Command command, String author, Optional<Idempotency> idempotency, List<Fence> fences) {
-        this(command, author, idempotency, fences, "", "", "");
+        this(command, author, idempotency, fences, "", "", "", "");
     }
 
     /** The same, caused by something else. */
     public Submission causedBy(String cause) {
-        return new Submission(command, author, idempotency, fences, cause, user, origin);
+        return new Submission(command, author, idempotency, fences, cause, user, origin, comment);
     }
 
     /** The same, with its {@link #origin}. */
     public Submission from(String place) {
-        return new Submission(command, author, idempotency, fences, correlation, user, place);
+        return new Submission(command, author, idempotency, fences, correlation, user, place, comment);
+    }
+
+    public Submission withComment(String text) {
+        return new Submission(command, author, idempotency, fences, correlation, user, origin, text);
     }
 
     /** The same, asked for by a user, who is its author. Idempotency keys of users never meet. */
@@ -60,7 +67,8 @@ public record Submission(
                 fences,
                 correlation,
                 asking,
-                origin);
+                origin,
+                comment);
     }
 
     /** Under what the answer to a user's request is remembered. No idempotency key of a client has a tabulator. */
@@ -68,9 +76,15 @@ public record Submission(
         return user + "\t" + idempotencyKey;
     }
 
+    /** The user in a key from {@link #keyOf}; empty for the key of a request without a user. */
+    public static Optional<String> userIn(String key) {
+        int end = key.indexOf('\t');
+        return end < 0 ? Optional.empty() : Optional.of(key.substring(0, end));
+    }
+
     /** The same, without what the format levels below that of {@link AccessCommand} do not know. */
     Submission withoutUser() {
-        return new Submission(command, author, idempotency, fences, correlation, "", "");
+        return new Submission(command, author, idempotency, fences, correlation, "", "", comment);
     }
 
     public static Submission of(Command command) {

@@ -174,7 +174,8 @@ public final class LocalReplica implements Replica, AutoCloseable {
         if (formatLevel == EntryCodec.FORMAT_LEVEL
                 || submission.correlation().isEmpty()
                         && submission.user().isEmpty()
-                        && submission.origin().isEmpty()) {
+                        && submission.origin().isEmpty()
+                        && submission.comment().isEmpty()) {
             return submission;
         }
         try (StateView view = store.view()) {

@@ -55,8 +55,12 @@ final class AccessChanges {
                 : Optional.empty();
     }
 
+    /** A new user must be the first change, because clearing its name can commit revisions. */
     void put(Family family, String name, Bytes content) {
         if (revisionOf(family, name) == 0) {
+            if (family == Family.USER) {
+                UserRetirement.beforeCreation(run, name);
+            }
             addToCount(family, 1);
         }
         run.put(Keyspace.ACCESS, family.keyOf(name), "", content);
@@ -93,6 +97,7 @@ final class AccessChanges {
         commitUnaudited(submission.author());
         if (!deletedUsers.isEmpty() && Ownership.isByIdentity(run.map())) {
             Ownership.retire(run.map(), run.unkept(), deletedUsers::contains);
+            UserRetirement.afterDeletion(run, submission.author(), deletedUsers);
         }
     }
 

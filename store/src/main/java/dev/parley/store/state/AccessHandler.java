@@ -7,6 +7,7 @@ import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
@@ -16,8 +17,10 @@ import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import dev.parley.store.view.Access.Mode;
 import dev.parley.store.view.CommandNeeds;
+import dev.parley.store.view.References;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides who may do what, and changes who may. */
 final class AccessHandler {
@@ -87,6 +90,7 @@ final class AccessHandler {
             case AccessCommand.PutRole put ->
                 refusalOf(put)
                         .or(() -> handingOn(run, submission, put.permissions().all()))
+                        .or(() -> inheritanceRefusal(run, submission, put))
                         .orElseGet(
                                 () -> put(run, submission, Family.ROLE, put.name(), Access.encode(put), precondition));
             case AccessCommand.PutUser put ->
@@ -102,6 +106,7 @@ final class AccessHandler {
                                 () -> put(run, submission, Family.TOKEN, put.id(), Access.encode(put), precondition));
             case AccessCommand.DeleteRole delete ->
                 refusalOf(run, delete)
+                        .or(() -> approversRefusal(run, submission, delete))
                         .orElseGet(() -> delete(run, submission, Family.ROLE, delete.name(), precondition));
             case AccessCommand.DeleteUser delete ->
                 keepsAdministrator(run, delete.name())
@@ -131,6 +136,37 @@ final class AccessHandler {
                         .findFirst()
                         .map(issuer -> "The issuer " + issuer.name() + " grants this role to a group."))
                 .map(Outcome.AccessRefused::new);
+    }
+
+    /** Removing the role from the protection instead could let every writer approve. */
+    private static Optional<Outcome> approversRefusal(
+            BatchContext run, Submission submission, AccessCommand.DeleteRole delete) {
+        return Access.role(run.map(), delete.name(), run.revision())
+                .flatMap(role -> protectionApprovedBy(run, submission, role.name()))
+                .map(protection -> new Outcome.AccessRefused("The role " + delete.name()
+                        + " provides the approvers for " + protection + ". Change or remove that protection first."));
+    }
+
+    /** Below {@link EntryCodec#LEVEL_OF_PLANS}, a role could be deleted while a protection named it. */
+    private static Optional<Outcome> inheritanceRefusal(
+            BatchContext run, Submission submission, AccessCommand.PutRole put) {
+        return Access.role(run.map(), put.name(), run.revision()).isPresent()
+                ? Optional.empty()
+                : protectionApprovedBy(run, submission, put.name())
+                        .map(protection -> new Outcome.AccessRefused("A deleted role named " + put.name()
+                                + " is still listed among the approvers in " + protection
+                                + ". Set that protection again without the role, and then create the role."));
+    }
+
+    private static Optional<String> protectionApprovedBy(BatchContext run, Submission submission, String role) {
+        if (run.formatLevel() < EntryCodec.LEVEL_OF_PLANS) {
+            return Optional.empty();
+        }
+        Predicate<Need> isPermitted = need -> !run.enforcesRights()
+                || run.rightsOf(submission.user()).missing(need).isEmpty();
+        return References.approvedBy(run.unkept(), run.revision(), role).stream()
+                .findFirst()
+                .map(protection -> References.describe(protection.scope(), isPermitted));
     }
 
     static Optional<Outcome> unknownRole(BatchContext run, List<String> roles) {

@@ -50,11 +50,12 @@ final class AccessLedger {
         if (submission.origin().isEmpty() || !(submission.command().unconditional() instanceof AccessCommand command)) {
             return Optional.empty();
         }
-        String value = describe(command);
+        String change = describe(command);
+        String value = change.length() > VALUE_CHARS_MAX ? change.substring(0, VALUE_CHARS_MAX) + "…" : change;
         var entry = new LedgerCommand.AppendEntry(
                 Ledgers.AUDIT,
                 about(run, command),
-                Bytes.utf8(value.length() > VALUE_CHARS_MAX ? value.substring(0, VALUE_CHARS_MAX) + "…" : value),
+                Bytes.utf8(submission.comment().isEmpty() ? value : value + "; comment: " + submission.comment()),
                 submission.origin(),
                 Optional.empty());
         return Optional.of(LedgerHandler.appendWithin(run, submission.author(), entry));

@@ -4,6 +4,7 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Rights;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
@@ -38,6 +39,7 @@ final class BatchContext {
     private Optional<QuotaBook> quotas = Optional.empty();
     private final RightsCache rights;
     private String user = "";
+    private String comment = "";
 
     /** The format level at the start of the batch; 0 until it is needed. */
     private int formatLevel;
@@ -105,9 +107,15 @@ final class BatchContext {
         return formatLevel() >= EntryCodec.LEVEL_OF_APPLICATION_SCHEMAS;
     }
 
-    /** Adds an event of the cluster, as of now. */
+    /** Adds an event of the cluster, as of now. It gets the comment of the submission, unless a field already has that text. */
     void addEvent(String name, String about, LivenessCommand.Origin origin, ClusterEvents.Field... data) {
-        ClusterEvents.add(map, new ClusterEvents.Moment(index, atMillis, revision), name, about, origin, data);
+        List<ClusterEvents.Field> fields = new ArrayList<>(List.of(data));
+        if (!comment.isEmpty()
+                && fields.stream().noneMatch(field -> field.value().equals(comment))) {
+            fields.add(new ClusterEvents.Field("request_comment", comment));
+        }
+        var moment = new ClusterEvents.Moment(index, atMillis, revision);
+        ClusterEvents.add(map, moment, name, about, origin, fields.toArray(ClusterEvents.Field[]::new));
     }
 
     /** Read once per batch, because nearly every command must look at them. */
@@ -158,9 +166,15 @@ final class BatchContext {
         quotas = Optional.empty();
     }
 
-    /** Names who asks for the next command; empty when nobody has said. */
-    void askedBy(String name) {
-        user = name;
+    /** Notes who asks for the next command, and why. */
+    void begin(Submission submission) {
+        user = submission.user();
+        comment = submission.comment();
+    }
+
+    /** The comment that a command has in a field of its own, or else that of its submission. */
+    String commentOr(String own) {
+        return own.isEmpty() ? comment : own;
     }
 
     /** Makes a lease exist as of the next revision. It belongs to whoever asks for the command. */

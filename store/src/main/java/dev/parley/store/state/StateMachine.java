@@ -131,14 +131,16 @@ public final class StateMachine {
         if (denied.isPresent()) {
             return denied.get();
         }
-        run.askedBy(submission.user());
+        run.begin(submission);
         Optional<Idempotency> idempotency = submission.idempotency();
-        Optional<Outcome> recalled = idempotency.flatMap(request -> RememberedAnswers.recall(run.map(), request));
+        Optional<Outcome> recalled =
+                idempotency.flatMap(request -> RememberedAnswers.recall(run.map(), run.formatLevel(), request));
         if (recalled.isPresent()) {
             return recalled.get();
         }
         Outcome outcome = decide(run, submission);
-        idempotency.ifPresent(request -> RememberedAnswers.remember(run.map(), run.revision(), request, outcome));
+        idempotency.ifPresent(
+                request -> RememberedAnswers.remember(run.map(), run.formatLevel(), run.revision(), request, outcome));
         return outcome;
     }
 

@@ -46,6 +46,11 @@ public final class Ownership {
         return identity.equals(owner) || identity.startsWith(owner + "#");
     }
 
+    /** What stands for a deleted user where the user's name was stored. */
+    public static String retired(String user) {
+        return user + RETIRED;
+    }
+
     /** The name that the owner has, or had until the user was deleted. */
     public static String nameOf(String owner) {
         return owner.endsWith(RETIRED) ? owner.substring(0, owner.length() - RETIRED.length()) : owner;
@@ -69,7 +74,7 @@ public final class Ownership {
         for (Bytes prefix : List.of(SystemKeys.LEASE_OWNERS, SystemKeys.OWNERS)) {
             uncached.cells(prefix, (cell, owner) -> {
                 if (isDeleted.test(owner.utf8())) {
-                    retired.put(cell, Bytes.utf8(owner.utf8() + RETIRED));
+                    retired.put(cell, Bytes.utf8(retired(owner.utf8())));
                 }
                 return true;
             });

@@ -1,13 +1,20 @@
 package dev.parley.store.view;
 
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
+import dev.parley.store.view.Protections.Protection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds what refers to an application, a user or a role by its name. The results are not filtered by anybody's permissions. */
@@ -74,5 +81,72 @@ public final class References {
         return permission.kind().namesConfigPaths()
                 && !permission.range().isEmpty()
                 && paths.contains(permission.range());
+    }
+
+    /** The protections that exempt one of the users. */
+    public static List<Protection> exempting(MapView view, long revision, Set<String> users) {
+        return Protections.all(view, revision).stream()
+                .filter(protection -> containsAny(users, protection.policy().exemptUsers()))
+                .toList();
+    }
+
+    /** The reviews that one of the users opened, and the open reviews that one of them approved. */
+    public static List<Review> reviewsOf(MapView view, long revision, Set<String> users) {
+        return Reviews.all(view, revision).stream()
+                .filter(review -> users.contains(review.author())
+                        || (!review.isClosed() && containsAny(users, review.approvers())))
+                .toList();
+    }
+
+    /** The roll-outs under way that one of the users requested. */
+    public static List<Rollout> rolloutsBy(MapView view, long revision, Set<String> users) {
+        List<Rollout> found = new ArrayList<>();
+        view.scan(Keyspace.CONFIG_ROLLOUT, KeyRange.ALL, revision, false, (key, live) -> {
+            Rollout rollout = Rollout.of(live);
+            if (rollout.isUnderWay() && users.contains(rollout.author())) {
+                found.add(rollout);
+            }
+            return true;
+        });
+        return found;
+    }
+
+    /** The ids of the proposals on which the members are voting, and which one of the users requested or approved. */
+    public static List<Long> pendingProposalsOf(MapView view, Set<String> users) {
+        return ConfigProposals.pending(view).stream()
+                .flatMap(id -> ConfigProposals.find(view, id).stream())
+                .filter(proposal -> users.contains(proposal.author())
+                        || containsAny(
+                                users,
+                                proposal.clearance().map(Clearance::approvers).orElse(List.of())))
+                .map(ConfigProposal::id)
+                .toList();
+    }
+
+    private static boolean containsAny(Set<String> users, List<String> names) {
+        return names.stream().anyMatch(users::contains);
+    }
+
+    /** The protections that take approvals from the role. */
+    public static List<Protection> approvedBy(MapView view, long revision, String role) {
+        return Protections.all(view, revision).stream()
+                .filter(protection -> protection.policy().approverRoles().contains(role))
+                .toList();
+    }
+
+    /**
+     * Names the protection of a scope in a sentence. A prefix can reveal the name of an application, so only its readers get it.
+     * Stored outcomes contain these words.
+     */
+    public static String describe(ProtectedScope scope, Predicate<Need> isPermitted) {
+        if (scope.isProfile()) {
+            return "the protection of the profile " + scope.name();
+        }
+        if (scope.name().isEmpty()) {
+            return "the protection of the entire configuration";
+        }
+        return isPermitted.test(Need.of(Verb.READ, AccessKind.CONFIG, scope.enclosingRange()))
+                ? "the protection of the prefix " + scope.name()
+                : "the protection of a prefix that you may not read";
     }
 }

@@ -1,15 +1,20 @@
 package dev.parley.store.view;
 
+import dev.parley.store.access.UserName;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.OutcomeCodec;
+import dev.parley.store.command.Submission;
 import dev.parley.store.command.Submission.Idempotency;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.data.Version;
 import java.util.Optional;
 
 /**
@@ -77,18 +82,22 @@ public final class RememberedAnswers {
 
     /** Whether a request under this Idempotency-Key was answered, as far as the view reaches. */
     public static boolean has(MapView view, String idempotencyKey) {
-        return view.cell(SystemKeys.answer(idempotencyKey)).isPresent();
+        return stored(view, ClusterState.formatLevel(view), idempotencyKey).isPresent();
     }
 
     /** The first answer, or the refusal of a key used for something else; empty when the key is new. */
-    public static Optional<Outcome> recall(StateMap map, Idempotency request) {
+    public static Optional<Outcome> recall(StateMap map, int formatLevel, Idempotency request) {
         forgetExpired(map);
-        return find(map, request);
+        return find(map, formatLevel, request);
     }
 
     /** As {@link #recall}, for who only looks: it finds what is about to be forgotten, too. */
     static Optional<Outcome> find(MapView view, Idempotency request) {
-        return view.cell(SystemKeys.answer(request.key())).map(Answer::decode).map(answer -> {
+        return find(view, ClusterState.formatLevel(view), request);
+    }
+
+    private static Optional<Outcome> find(MapView view, int formatLevel, Idempotency request) {
+        return stored(view, formatLevel, request.key()).map(answer -> {
             boolean sameRequest = answer.fingerprint().equals(request.fingerprint());
             return sameRequest
                     ? new Outcome.Replayed(answer.revision(), answer.outcome())
@@ -96,8 +105,31 @@ public final class RememberedAnswers {
         });
     }
 
-    public static void remember(StateMap map, long revision, Idempotency request, Outcome outcome) {
-        Bytes cell = SystemKeys.answer(request.key());
+    private static Optional<Answer> stored(MapView view, int formatLevel, String key) {
+        long created = creationOfUser(view, formatLevel, key);
+        Optional<Bytes> content = view.cell(cellOf(key, created));
+        if (content.isPresent() || created == 0) {
+            return content.map(Answer::decode);
+        }
+        // An answer from before the upgrade is stored under the name alone, which an earlier user may have had.
+        return view.cell(cellOf(key, 0)).map(Answer::decode).filter(answer -> answer.revision() >= created);
+    }
+
+    /** The revision that created the user of a key, which tells users of one name apart. It is 0 if only the name counts. */
+    private static long creationOfUser(MapView view, int formatLevel, String key) {
+        return Submission.userIn(key)
+                .filter(user -> formatLevel >= EntryCodec.LEVEL_OF_PLANS && UserName.isValid(user))
+                .flatMap(user -> view.liveAt(Keyspace.ACCESS, Access.Family.USER.keyOf(user), Long.MAX_VALUE))
+                .map(Version.Live::createRevision)
+                .orElse(0L);
+    }
+
+    private static Bytes cellOf(String key, long creationOfUser) {
+        return SystemKeys.answer(creationOfUser == 0 ? key : key + "\t" + creationOfUser);
+    }
+
+    public static void remember(StateMap map, int formatLevel, long revision, Idempotency request, Outcome outcome) {
+        Bytes cell = cellOf(request.key(), creationOfUser(map, formatLevel, request.key()));
         Bytes content = new Answer(request.fingerprint(), revision, outcome).encode();
         Order order = Order.in(map);
         map.putCell(cell, content);

@@ -168,6 +168,11 @@ public record Rollout(
                 Optional.of(extended));
     }
 
+    public Rollout withAuthor(String user) {
+        return new Rollout(
+                id, paths, plan, node, user, comment, begun, state, due, reason, changedMillis, revision, clearance);
+    }
+
     public Rollout withoutReason() {
         return in(state, due, "", changedMillis, revision);
     }

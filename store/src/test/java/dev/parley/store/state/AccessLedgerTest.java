@@ -10,6 +10,7 @@ import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LedgerCommand;
+import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
@@ -85,5 +86,23 @@ final class AccessLedgerTest {
                 new LedgerCommand.AppendEntry(Ledgers.AUDIT, Key.of("mode"), Bytes.utf8("off"), "", Optional.empty());
         assertInstanceOf(Outcome.Denied.class, as("ann", forged));
         assertInstanceOf(Outcome.EntryAppended.class, as(Submission.OPERATOR, forged));
+    }
+
+    @Test
+    void aCommentSurvivesTheLogOnlyFromItsFormatLevel() {
+        Submission change = Submission.of(new AccessCommand.PutUser("bob", List.of(Access.ROOT), ""))
+                .withComment("on call")
+                .by("ann")
+                .from(ORIGIN);
+        for (int level : List.of(EntryCodec.LEVEL_OF_PLANS - 1, EntryCodec.LEVEL_OF_PLANS)) {
+            Submission fitted = EntryCodec.fit(change, level);
+            var batch = new LogEntry.Batch(1, 1, 0, List.of(fitted));
+            assertTrue(EntryCodec.encodeSubmission(fitted).level() <= level);
+            assertEquals(new EntryCodec.Decoded.Entry(batch), EntryCodec.decode(EntryCodec.encode(batch)));
+            script.run(fitted);
+        }
+        assertEquals(
+                List.of("roles: root; no password", "roles: root; no password; comment: on call"),
+                entries().stream().map(kept -> kept.entry().value().utf8()).toList());
     }
 }

@@ -35,6 +35,7 @@ import dev.parley.http.cli.process.ProcessCommands;
 import dev.parley.http.cli.prove.ProveCommand;
 import dev.parley.http.cli.quota.QuotaCommands;
 import dev.parley.http.cli.run.RunProgramCommand;
+import dev.parley.http.cli.shared.client.CommentOption;
 import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
@@ -164,6 +165,7 @@ public final class CommandTree {
         if (spec.userObject() instanceof BaseCommand command) {
             command.attach(terminal);
         }
+        CommentOption.addTo(spec);
         spec.addOption(OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
                 .description("Show this help.")

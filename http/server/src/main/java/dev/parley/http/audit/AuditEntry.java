@@ -46,6 +46,7 @@ public sealed interface AuditEntry {
      * @param isCut whether it was about more than these
      * @param status 499 when the client did not wait for the answer
      * @param revision that the answer reflects; 0 when it names none
+     * @param comment the reason that the client gave for a write; may be empty
      */
     record Answered(
             long atMillis,
@@ -57,7 +58,8 @@ public sealed interface AuditEntry {
             boolean isCut,
             int status,
             long revision,
-            String requestId)
+            String requestId,
+            String comment)
             implements AuditEntry {
         public Answered {
             objects = List.copyOf(objects);
@@ -65,7 +67,7 @@ public sealed interface AuditEntry {
 
         /** Roughly what the entry takes in memory while it waits to be written. */
         long bytes() {
-            long bytes = 300 + 2L * (user.length() + method.length() + requestId.length());
+            long bytes = 300 + 2L * (user.length() + method.length() + requestId.length() + comment.length());
             for (String object : objects) {
                 bytes += 48 + 2L * object.length();
             }
@@ -93,6 +95,9 @@ public sealed interface AuditEntry {
             }
             json.name("status").number(status).name("revision").number(revision);
             json.name("request_id").text(requestId);
+            if (!comment.isEmpty()) {
+                json.name("comment").text(comment);
+            }
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * What the audit log is told of one request. Values and secrets never come here: of what was sent it knows the names of rights alone. Any
+ * What the audit log is told of one request. Values and secrets never come here: of what was sent it knows only the names of rights and the comment. Any
  * thread.
  */
 public final class Trail {
@@ -38,6 +38,7 @@ public final class Trail {
     private boolean isCovered;
     private boolean refused;
     private String user = "";
+    private String comment = "";
     private long revision;
 
     public Trail(AuditLog log, LongSupplier epochMillis, String route, AuditClass routeClass, From from) {
@@ -97,6 +98,13 @@ public final class Trail {
     public synchronized void by(String name) {
         if (this != NONE) {
             user = name;
+        }
+    }
+
+    /** Notes the reason that the client gives for a write. */
+    public synchronized void commented(String text) {
+        if (this != NONE) {
+            comment = text;
         }
     }
 
@@ -198,7 +206,8 @@ public final class Trail {
                 isMore,
                 status,
                 revision,
-                from.requestId());
+                from.requestId(),
+                comment);
     }
 
     /** What is known by name says more than that there is something. */

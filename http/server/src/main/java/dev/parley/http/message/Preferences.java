@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The header {@code Prefer}, RFC 7240. Only its preferences {@code wait} and {@code respond-async} are known. */
+/** The header {@code Prefer}, RFC 7240. Only its preferences {@code wait}, {@code respond-async} and {@code return} are known. */
 public final class Preferences {
     static final long WAIT_SECONDS_MAX = 300;
 
@@ -29,10 +29,18 @@ public final class Preferences {
 
     /** The time after which the client prefers a 202 to waiting any longer; empty without {@code respond-async}. */
     public static Optional<Duration> respondAsyncAfter(Request request) {
-        boolean isPreferred = request.headerLines("Prefer").stream()
+        return has(request, "respond-async") ? Optional.of(wait(request).orElse(Duration.ZERO)) : Optional.empty();
+    }
+
+    /** Whether the client prefers a response with a body to a 204. */
+    public static boolean wantsRepresentation(Request request) {
+        return has(request, "return=representation");
+    }
+
+    private static boolean has(Request request, String wanted) {
+        return request.headerLines("Prefer").stream()
                 .flatMap(line -> Arrays.stream(line.split(",")))
-                .anyMatch(preference -> preference.strip().equalsIgnoreCase("respond-async"));
-        return isPreferred ? Optional.of(wait(request).orElse(Duration.ZERO)) : Optional.empty();
+                .anyMatch(preference -> preference.strip().equalsIgnoreCase(wanted));
     }
 
     private static Duration seconds(String text) {

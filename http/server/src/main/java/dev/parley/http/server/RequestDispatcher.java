@@ -6,6 +6,7 @@ import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.answer.PermissionProblems;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
+import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.cluster.DiskReport;
 import dev.parley.http.api.cluster.Meters;
 import dev.parley.http.api.cluster.NodeFacts;
@@ -205,6 +206,7 @@ final class RequestDispatcher {
                     route(),
                     match.isPresent() ? match.get().route().auditClass(request) : AuditClass.CONTROL,
                     request.changes(),
+                    request.hasHeader(WriteHeaders.COMMENT),
                     () -> new Trail.From(request.address(), request.method(), request.id()));
         }
 
@@ -222,6 +224,9 @@ final class RequestDispatcher {
             }
             if (request.changes()) {
                 request.requireWhole();
+                if (request.hasHeader(WriteHeaders.COMMENT)) {
+                    trail.commented(WriteHeaders.comment(request));
+                }
                 if (!route.conditional()) {
                     request.requireUnconditional();
                 }

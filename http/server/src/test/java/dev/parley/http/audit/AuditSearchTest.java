@@ -27,7 +27,7 @@ final class AuditSearchTest {
     /** The id is the request's time and revision too. */
     private static AuditEntry request(long id, String user, String object, int status) {
         return new AuditEntry.Answered(
-                id, user, "10.0.0.7", "PUT", "/v1/kv/<key>", List.of(object), false, status, id, "r");
+                id, user, "10.0.0.7", "PUT", "/v1/kv/<key>", List.of(object), false, status, id, "r", "");
     }
 
     private static AuditQuery containing(String text, Optional<Cursor> before, int limit) {

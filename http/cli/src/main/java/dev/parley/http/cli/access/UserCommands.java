@@ -41,7 +41,9 @@ public final class UserCommands {
                 CommandGroup.named(
                         "list", "Lists the roles and their permissions.", new Entries("roles", "name", "permissions")),
                 CommandGroup.named(
-                        "remove", "Deletes a role. The role must not be assigned to any user.", new Remove("roles")));
+                        "remove",
+                        "Deletes a role. No user may have the role, and no issuer or protection may name it.",
+                        new Remove("roles")));
     }
 
     public static CommandLine user() {
@@ -50,7 +52,10 @@ public final class UserCommands {
                 "Manages users and their roles.",
                 new PutUser(),
                 CommandGroup.named("list", "Lists the users and their roles.", new Entries("users", "name", "roles")),
-                CommandGroup.named("remove", "Deletes a user and the user's tokens.", new Remove("users")));
+                CommandGroup.named(
+                        "remove",
+                        "Deletes a user. Revokes the user's tokens, ends the user's exemptions and approvals, and closes the user's open reviews.",
+                        new Remove("users")));
     }
 
     public static CommandLine token() {
@@ -167,8 +172,15 @@ public final class UserCommands {
 
         @Override
         public void run() {
-            delete("/v1/access/" + what + "/" + Endpoint.encodeName(name));
-            tell("removed", name, "removed " + name);
+            String url = "/v1/access/" + what + "/" + Endpoint.encodeName(name);
+            NodeAnswer answer = ask("DELETE", url, new byte[0], Map.of("Prefer", "return=representation"));
+            JsonNode consequences = Endpoint.readJson(answer.body()).path("consequences");
+            ObjectNode result = Endpoint.JSON.createObjectNode().put("removed", name);
+            if (!consequences.isEmpty()) {
+                result.set("consequences", consequences);
+            }
+            print(result, "removed " + name);
+            consequences.forEach(sentence -> note(sentence.asText()));
         }
     }
 

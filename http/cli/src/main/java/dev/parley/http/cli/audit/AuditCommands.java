@@ -75,7 +75,7 @@ public final class AuditCommands {
         @Override
         public void run() {
             Listing requests = Listing.lines(
-                    Show::line, "time", "node", "user", "address", "status", "method", "route", "objects");
+                    Show::line, "time", "node", "user", "address", "status", "method", "route", "objects", "comment");
             for (Path directory : directories) {
                 for (Path file : files(directory)) {
                     try (BufferedReader lines = Files.newBufferedReader(file)) {
@@ -103,15 +103,16 @@ public final class AuditCommands {
             List<String> objects = new ArrayList<>();
             line.path("objects").forEach(object -> objects.add(object.asText()));
             return String.join(
-                    " ",
-                    line.path("time").asText(),
-                    line.path("node").asText(),
-                    by.isEmpty() ? "-" : by,
-                    line.path("address").asText(),
-                    line.path("status").asText(),
-                    line.path("method").asText(),
-                    line.path("route").asText(),
-                    String.join(", ", objects));
+                            " ",
+                            line.path("time").asText(),
+                            line.path("node").asText(),
+                            by.isEmpty() ? "-" : by,
+                            line.path("address").asText(),
+                            line.path("status").asText(),
+                            line.path("method").asText(),
+                            line.path("route").asText(),
+                            String.join(", ", objects))
+                    + (line.has("comment") ? " " + line.path("comment") : "");
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.cli.CommandTree;
+import dev.parley.http.cli.shared.client.CommentOption;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.StandardOutput;
 import dev.parley.http.cli.shared.terminal.StreamKind;
@@ -13,6 +14,8 @@ import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.RecordHookResult;
 import dev.parley.store.command.Submission;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ClusterEvents;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,5 +124,98 @@ final class TeamCommandsTest {
         assertContains("prd", as("admin", "hook", "show", "chat"));
         as("admin", "hook", "delete", "chat");
         assertEquals("", as("admin", "hook", "list"));
+    }
+
+    @Test
+    void aRoleWithAnUnknownProfileIsSavedWithAWarning() {
+        assertEquals("role r\n", as("admin", "role", "put", "r", "write config@stagign *"));
+        as("admin", "config", "set", "orders/staging/pool", "20");
+        for (String permission :
+                List.of("write config@stagign *", "read secret@stagign or*", "read config orders/stagign/*")) {
+            assertContains("No application has the profile stagign", as("admin", "role", "put", "r", permission));
+        }
+        assertEquals(
+                "role r\n",
+                as(
+                        "admin",
+                        "role",
+                        "put",
+                        "r",
+                        "read config@staging *",
+                        "write config@_base *",
+                        "read key orders/x/*"));
+    }
+
+    @Test
+    void theWarningDoesNotRevealWhetherAnUnreadableProfileExists() {
+        as("admin", "config", "set", "orders/staging/pool", "20");
+        as("admin", "role", "put", "developers", "manage access *", "write config *", "read config@staging *");
+        String before = as("developer", "role", "put", "r", "write config@merger *");
+        as("admin", "config", "set", "orders/merger/pool", "20");
+
+        assertContains("No application that you may read has the profile merger", before);
+        assertEquals(before, as("developer", "role", "put", "r", "write config@merger *"));
+    }
+
+    @Test
+    void removingAUserSaysWhatEndedAndNamesOnlyWhatTheCallerMayRead() {
+        as("developer", "config", "set", "orders/staging/pool", "1", "--review");
+        as("admin", "config", "protect", "--profile", "prod", "--except", "developer");
+        as("admin", "config", "protect", "--prefix", "merger/", "--except", "developer");
+        as("admin", "role", "put", "staff", "manage access *", "write config@staging *", "read config@staging *");
+        as("admin", "user", "put", "sam", "staff");
+        as("admin", "token", "new", "sam", "--out", directory.resolve("sam").toString());
+
+        String said = as("sam", "user", "remove", "developer");
+        assertContains("the protection of the profile prod no longer exempts developer", said);
+        assertContains("the protection of a prefix that you may not read no longer exempts developer", said);
+        assertTrue(said.matches("(?s).*review [0-9]+ by developer was closed.*"), said);
+        assertEquals("removed sam\n", as("admin", "user", "remove", "sam"));
+    }
+
+    @Test
+    void aCommentReachesTheLedgerAndTheEvents() throws IOException {
+        String comment = "100% für\nOPS+7";
+        as("admin", "user", "put", "bob", "developers", "--comment", comment);
+        as("admin", "config", "protect", "--profile", "prod", "--comment", "before the sale");
+
+        String token = Files.readString(directory.resolve("admin")).strip();
+        assertEquals(
+                "roles: developers; comment: " + comment,
+                server.get("/v1/ledgers/parley.audit/entries?key=user/bob", token)
+                        .json()
+                        .at("/items/0/value")
+                        .asText());
+        try (StateView view = server.node().replica().view().orElseThrow()) {
+            assertTrue(ClusterEvents.from(view, 0)
+                    .getLast()
+                    .data()
+                    .contains(new ClusterEvents.Field("request_comment", "before the sale")));
+        }
+        assertContains("at most 1000", run(false, "admin", "user", "put", "bob", "--comment", "€".repeat(1_001)));
+    }
+
+    @Test
+    void everyListedCommandTakesAComment() {
+        for (String command : CommentOption.COMMANDS) {
+            assertContains("--comment", as("", (command.substring("parley ".length()) + " --help").split(" ")));
+        }
+    }
+
+    @Test
+    void theHistoryShowsOldValues() {
+        as("admin", "config", "set", "a/b", "1");
+        as("admin", "config", "set", "a/b", "2");
+        String id = as("admin", "config", "rollout", "start", "a/b", "3", "--stage", "10%:1h")
+                .lines()
+                .filter(line -> line.matches("[0-9]+"))
+                .findFirst()
+                .orElseThrow();
+        as("admin", "config", "rollout", "abort", id);
+        as("admin", "config", "delete", "a/b");
+
+        String history = as("admin", "config", "history");
+        Stream.of("a/b = 1  by", "a/b = 2 (was 1)", "stage 1 (3, was 2)", "(3 reverted to 2)", "a/b deleted (was 2)")
+                .forEach(part -> assertContains(part, history));
     }
 }

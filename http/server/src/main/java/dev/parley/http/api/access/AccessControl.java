@@ -175,7 +175,13 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
      * @param name see {@link Trail#serve}
      */
     public Trail trail(String name, AuditClass subject, boolean changes, Supplier<Trail.From> from) {
-        return subject.isAlwaysTraced(changes) || !isOff()
+        return trail(name, subject, changes, false, from);
+    }
+
+    /** @param isCommented whether the request has a comment, which for a hook or a quota is kept only in the audit log */
+    public Trail trail(
+            String name, AuditClass subject, boolean changes, boolean isCommented, Supplier<Trail.From> from) {
+        return subject.isAlwaysTraced(changes) || !isOff() || (isCommented && changes && subject == AuditClass.CONTROL)
                 ? new Trail(audit, epochMillis, name, subject, from.get())
                 : Trail.NONE;
     }

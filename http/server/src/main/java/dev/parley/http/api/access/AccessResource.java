@@ -1,6 +1,7 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.api.answer.AccessAnswers;
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -13,6 +14,8 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
@@ -24,6 +27,7 @@ import dev.parley.store.access.Rights;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.storage.StateView;
@@ -78,9 +82,7 @@ public final class AccessResource implements Resource {
                 Route.conditional("/v1/access/users/<name>", USER_RIGHTS, AuditClass.ACCESS)
                         .get(ctx -> get(ctx, Family.USER))
                         .put(this::putUser)
-                        .delete(ctx -> delete(
-                                ApiRequest.of(ctx),
-                                new AccessCommand.DeleteUser(UserFields.nameInPath(ctx.pathParam("name"))))),
+                        .delete(ctx -> deleteUser(ApiRequest.of(ctx), UserFields.nameInPath(ctx.pathParam("name")))),
                 Route.conditional("/v1/access/roles/<name>", NAME_RIGHTS, AuditClass.ACCESS)
                         .get(ctx -> get(ctx, Family.ROLE))
                         .put(this::putRole)
@@ -93,6 +95,34 @@ public final class AccessResource implements Resource {
         Duration timeout = request.onlyTimeout();
         return WriteHeaders.of(request)
                 .write(request.replica(), Conditions.of(request).before(command), request, Bytes.EMPTY, timeout);
+    }
+
+    private static Answer deleteUser(ApiRequest request, String name) {
+        return deleteWithUsers(request, new AccessCommand.DeleteUser(name), Family.USER.keyOf(name));
+    }
+
+    /** Deletes a user, or an issuer with its people. A client that prefers a body learns what ended with them. */
+    static Answer deleteWithUsers(ApiRequest request, AccessCommand command, Key deleted) {
+        Answer answer = delete(request, command);
+        Optional<StateView> newest =
+                Preferences.wantsRepresentation(request) ? request.replica().view() : Optional.empty();
+        if (newest.isEmpty()) {
+            return answer;
+        }
+        long revision = answer.header(Answer.REVISION).flatMap(Numbers::parse).orElseThrow();
+        try (StateView view = newest.get()) {
+            List<String> consequences = DeletionConsequences.of(request.caller(), view, deleted, revision);
+            Answer described = Answer.json(200, revisionWith(revision, "consequences", consequences));
+            answer.header(Outcomes.REPLAY).ifPresent(replay -> described.header(Outcomes.REPLAY, replay));
+            return described.revision(revision);
+        }
+    }
+
+    private static JsonWriter revisionWith(long revision, String field, List<String> sentences) {
+        JsonWriter json = new JsonWriter(256).object().name("revision").number(revision);
+        json.name(field).array();
+        sentences.forEach(json::text);
+        return json.endArray().end();
     }
 
     static Answer write(ApiRequest request, Function<JsonObject, AccessCommand> read) {
@@ -280,10 +310,10 @@ public final class AccessResource implements Resource {
     private Answer putRole(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         String name = ResourceNames.ofPath(ctx.pathParam("name"));
-        return write(request, body -> {
+        List<Permission> permissions = new ArrayList<>();
+        Answer stored = write(request, body -> {
             List<String> texts =
                     body.only(List.of("permissions")).texts("permissions", Limits.PERMISSIONS_PER_ROLE_MAX);
-            List<Permission> permissions = new ArrayList<>(texts.size());
             for (int i = 0; i < texts.size(); i++) {
                 String pointer = "/permissions/" + i;
                 permissions.add(
@@ -292,10 +322,17 @@ public final class AccessResource implements Resource {
                                         () -> Problem.field(
                                                 pointer,
                                                 "A permission is a verb (read, write or manage), a kind and a name, as"
-                                                        + " in: write key orders/*. The kind secret only takes the verb read."
-                                                        + " The kinds config and secret can name one profile, as in: write config@staging *")));
+                                                        + " in: write key orders/*. The kind secret only takes the verb read,"
+                                                        + " and schema and incident only take write."
+                                                        + " The kinds config, secret and incident can name one profile, as in: write config@staging *")));
             }
             return new AccessCommand.PutRole(name, new Permissions(permissions));
         });
+        List<String> warnings = RoleWarnings.of(permissions, request.caller(), request.replica());
+        return warnings.isEmpty()
+                ? stored
+                : stored.body(
+                        Answer.JSON,
+                        revisionWith(stored.tag(), "warnings", warnings).toBytes());
     }
 }

@@ -36,8 +36,10 @@ public final class IssuerResource implements Resource {
                 Route.conditional("/v1/access/issuers/<name>", AccessResource.NAME_RIGHTS, AuditClass.ACCESS)
                         .get(this::get)
                         .put(this::put)
-                        .delete(ctx ->
-                                AccessResource.delete(ApiRequest.of(ctx), new IssuerCommand.DeleteIssuer(name(ctx)))));
+                        .delete(ctx -> AccessResource.deleteWithUsers(
+                                ApiRequest.of(ctx),
+                                new IssuerCommand.DeleteIssuer(name(ctx)),
+                                Access.Family.ISSUER.keyOf(name(ctx)))));
     }
 
     private static String name(Context ctx) {

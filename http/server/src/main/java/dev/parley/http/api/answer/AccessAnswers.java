@@ -8,10 +8,7 @@ import dev.parley.http.message.Times;
 import dev.parley.http.oidc.KeySet;
 import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.Permission;
-import dev.parley.store.access.PermissionText;
-import dev.parley.store.access.Permissions;
 import dev.parley.store.access.UserBinding;
-import dev.parley.store.command.AccessCommand;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.view.Access;
@@ -21,25 +18,15 @@ import java.util.List;
 public final class AccessAnswers {
     private AccessAnswers() {}
 
-    static Answer stored(Outcome.AccessStored stored, Command command) {
+    static Answer stored(Outcome.AccessStored stored, Command unused) {
+        return stored(stored);
+    }
+
+    static Answer stored(Outcome.AccessStored stored) {
         JsonWriter json = new JsonWriter(64).object().name("revision").number(stored.revision());
-        if (command instanceof AccessCommand.PutRole put) {
-            writeWarnings(json, put.permissions());
-        }
         return Answer.json(stored.created() ? 201 : 200, json.end())
                 .revision(stored.revision())
                 .etag(stored.revision());
-    }
-
-    private static void writeWarnings(JsonWriter json, Permissions permissions) {
-        List<String> warnings = permissions.all().stream()
-                .flatMap(permission -> PermissionText.warning(permission).stream())
-                .toList();
-        if (!warnings.isEmpty()) {
-            json.name("warnings").array();
-            warnings.forEach(json::text);
-            json.endArray();
-        }
     }
 
     static Problem unknown(Outcome.AccessUnknown unknown) {

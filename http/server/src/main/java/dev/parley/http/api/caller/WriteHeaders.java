@@ -3,6 +3,7 @@ package dev.parley.http.api.caller;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
 import dev.parley.store.command.Command;
@@ -27,12 +28,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The headers of a write: {@code Parley-Author}, {@code Idempotency-Key} and {@code Parley-Fence}. */
-public record WriteHeaders(String author, Optional<String> idempotencyKey, List<Submission.Fence> fences) {
+/** The headers of a write: {@code Parley-Author}, {@code Parley-Comment}, {@code Idempotency-Key} and {@code Parley-Fence}. */
+public record WriteHeaders(
+        String author, String comment, Optional<String> idempotencyKey, List<Submission.Fence> fences) {
+
+    public static final String COMMENT = "Parley-Comment";
     static final int IDEMPOTENCY_KEY_CHARS_MAX = 255;
     static final int AUTHOR_CHARS_MAX = 128;
+    static final int COMMENT_CHARS_MAX = 1_000;
 
-    private static final WriteHeaders NONE = new WriteHeaders("", Optional.empty(), List.of());
+    private static final WriteHeaders NONE = new WriteHeaders("", "", Optional.empty(), List.of());
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
     private static final List<String> KINDS = List.of("lock", "semaphore", "election", "process");
 
@@ -41,16 +46,35 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
 
     public static WriteHeaders of(Request request) {
         boolean none = !request.hasHeader("Parley-Author")
+                && !request.hasHeader(COMMENT)
                 && !request.hasHeader("Idempotency-Key")
                 && !request.hasHeader("Parley-Fence");
-        return none ? NONE : new WriteHeaders(author(request), idempotencyKey(request), fences(request));
+        return none
+                ? NONE
+                : new WriteHeaders(author(request), comment(request), idempotencyKey(request), fences(request));
     }
 
     /** Jetty makes one character of each byte. Clients send UTF-8, and some ISO 8859-1, the former default of HTTP. */
+    private static String text(Request request, String header) {
+        byte[] sent = request.header(header).orElse("").getBytes(StandardCharsets.ISO_8859_1);
+        return new String(sent, TextEncoding.isUtf8(sent) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
+    }
+
+    /** The comment is percent-encoded, because it may have several lines, and browsers cannot send UTF-8 in a header. */
+    public static String comment(Request request) {
+        String comment = Percent.ofPath(text(request, COMMENT))
+                .filter(TextEncoding::isUtf8)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElseThrow(() -> Problem.header(
+                        COMMENT, COMMENT + " must be percent-encoded UTF-8. Write a percent sign as %25."));
+        if (comment.codePointCount(0, comment.length()) > COMMENT_CHARS_MAX) {
+            throw Problem.header(COMMENT, "The comment must be at most " + COMMENT_CHARS_MAX + " characters long.");
+        }
+        return comment;
+    }
+
     private static String author(Request request) {
-        byte[] sent = request.header("Parley-Author").orElse("").getBytes(StandardCharsets.ISO_8859_1);
-        String author =
-                new String(sent, TextEncoding.isUtf8(sent) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
+        String author = text(request, "Parley-Author");
         if (author.codePointCount(0, author.length()) > AUTHOR_CHARS_MAX) {
             throw Problem.header(
                     "Parley-Author", "Parley-Author must be at most " + AUTHOR_CHARS_MAX + " characters long.");
@@ -121,7 +145,7 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
         request.limits().check(command);
         Submission submission = this == NONE
                 ? Submission.of(command)
-                : new Submission(command, author, idempotency(request, body), fences);
+                : new Submission(command, author, idempotency(request, body), fences).withComment(comment);
         return withCause(submission, request);
     }
 
@@ -133,7 +157,8 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
     }
 
     /**
-     * The command of one line of a bulk load. Each line has an idempotency key of its own, made of that of the request.
+     * The command of one line of a bulk load. Each line has an idempotency key of its own, made of that of the request. The comment is left
+     * out, because the log would have a copy for every line.
      *
      * @param line counted from 1
      * @param content of the line
@@ -166,12 +191,12 @@ public record WriteHeaders(String author, Optional<String> idempotencyKey, List<
                 author,
                 idempotencyKey.map(key -> new Submission.Idempotency(key + "\n" + part, fingerprint(request, body))),
                 fences);
-        return withCause(submission, request);
+        return withCause(submission.withComment(comment), request);
     }
 
     /** A command that follows from one whose answer is remembered already. */
     public Submission following(Command command) {
-        return new Submission(command, author, Optional.empty(), fences);
+        return new Submission(command, author, Optional.empty(), fences).withComment(comment);
     }
 
     /** Names the request as the cause, but only of commands that make events: in every put it would waste space in the log. */

@@ -221,4 +221,22 @@ final class AuditTrailTest {
         assertTrue(log.contains("\"route\":\"/etcdserverpb.KV/Put\",\"objects\":[\"write key b\"]"), log);
         assertFalse(log.contains("/livez"), log);
     }
+
+    @Test
+    void aCommentIsKeptEvenWithoutAccessControlAndBeforeTheUpgrade() {
+        try (AuditWriter audit = writer(Optional.empty(), WhenFull.DROP);
+                TestServer server = TestServer.start(audit)) {
+            assertEquals(
+                    201,
+                    server.put("/v1/config-schemas/db/", "{}", "Parley-Comment: a+b%20%C3%BC%0A")
+                            .status());
+            awaitLine("/v1/config-schemas/", "\"comment\":\"a+b ü\\n\"");
+            for (String malformed : List.of("50%", "%FF", "%zz", "x".repeat(1_001))) {
+                assertEquals(
+                        400,
+                        server.put("/v1/kv/a", "1", "Parley-Comment: " + malformed)
+                                .status());
+            }
+        }
+    }
 }

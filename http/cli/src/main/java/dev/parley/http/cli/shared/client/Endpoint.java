@@ -50,6 +50,8 @@ public final class Endpoint implements SharedJson {
                     + " PARLEY_ENDPOINT if set, otherwise " + NodeUrl.DEFAULT + ".")
     private String url = "";
 
+    final CommentOption comment = new CommentOption();
+
     private String usualUrls = NodeUrl.DEFAULT;
     private List<Path> usualAuthorities = List.of();
     private Optional<CredentialFiles> usualCertificate = Optional.empty();
@@ -179,7 +181,7 @@ public final class Endpoint implements SharedJson {
         terminal.requireWritten();
         List<NodeUrl> nodes = nodes(terminal);
         try {
-            return new NodeRequest(nodes, method, path, body, headers, answersWithin)
+            return new NodeRequest(nodes, method, path, body, comment.addTo(method, headers), answersWithin)
                     .fetch(terminal, () -> withProof(terminal, Map.of()));
         } catch (CommandFailure failure) {
             throw headers.containsKey("Authorization") ? failure : withLoginAdvice(terminal, nodes, failure);
