@@ -125,11 +125,15 @@ final class ConfigHandler {
         if (!voters.contains(run.node()) || required > voters.size()) {
             return new Outcome.QuorumImpossible(required, voters.size());
         }
+        // The comment of an approval must not pass for that of the review's author.
+        String comment = clearance.filter(Clearance::isReviewed).isPresent()
+                ? propose.comment()
+                : run.commentOr(propose.comment());
         ConfigProposal proposal = new ConfigProposal(
                 run.nextRevision(),
                 run.node(),
                 clearance.map(Clearance::author).orElse(submission.author()),
-                propose.comment(),
+                comment,
                 run.atMillis(),
                 propose.timeoutMillis(),
                 propose.changes(),

@@ -46,7 +46,7 @@ final class ProtectionHandler {
         return switch (command) {
             case ProtectionCommand.Protect protect ->
                 handler.policyRefusal(protect.policy()).orElseGet(() -> handler.protect(protect.policy()));
-            case ProtectionCommand.Freeze freeze -> handler.freeze(freeze.comment());
+            case ProtectionCommand.Freeze freeze -> handler.freeze(run.commentOr(freeze.comment()));
             case ProtectionCommand.Unprotect unprotect ->
                 handler.delete("config_unprotected", Protections::protectionKey, Outcome.ProtectionUnknown::new);
             case ProtectionCommand.Unfreeze unfreeze ->

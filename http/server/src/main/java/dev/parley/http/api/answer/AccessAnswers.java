@@ -9,7 +9,6 @@ import dev.parley.http.oidc.KeySet;
 import dev.parley.store.access.IssuerSettings;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.UserBinding;
-import dev.parley.store.command.Command;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.view.Access;
 import java.util.List;
@@ -17,10 +16,6 @@ import java.util.List;
 /** Users, roles and tokens as JSON. What proves who somebody is, hashes included, is never shown. */
 public final class AccessAnswers {
     private AccessAnswers() {}
-
-    static Answer stored(Outcome.AccessStored stored, Command unused) {
-        return stored(stored);
-    }
 
     static Answer stored(Outcome.AccessStored stored) {
         JsonWriter json = new JsonWriter(64).object().name("revision").number(stored.revision());

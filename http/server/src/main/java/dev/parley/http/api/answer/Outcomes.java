@@ -100,7 +100,7 @@ public final class Outcomes {
                 ConfigAnswers.reported(reported, reported.revision(), (ConfigCommand.ReportConfig) asked.command());
             case Outcome.ProcessDone done -> ProcessAnswers.answer(done);
             case Outcome.LockDone done -> LockAnswers.answer(done, revision, asked.command());
-            case Outcome.AccessStored stored -> AccessAnswers.stored(stored, asked.unconditional());
+            case Outcome.AccessStored stored -> AccessAnswers.stored(stored);
             case Outcome.Acknowledged acknowledged -> Answer.of(204).revision(revision);
             case Outcome.Replayed(long at, Outcome first) -> again(() -> answer(first, at, asked));
             case Outcome.Refused refused -> throw problem(refused, revision, asked);

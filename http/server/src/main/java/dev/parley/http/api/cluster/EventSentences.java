@@ -100,13 +100,15 @@ final class EventSentences {
 
     static String of(Event event) {
         String template = TEMPLATES.getOrDefault(event.name(), "The event {event} occurred[ on node {node}]");
-        String sentence = PLACEHOLDER.matcher(template).replaceAll(part -> {
-            boolean isRequired = part.group("required") != null;
-            String value =
-                    Texts.shortened(value(event, part.group(isRequired ? "required" : "optional")), VALUE_CHARS_MAX);
-            return Matcher.quoteReplacement(
-                    isRequired || value.isEmpty() ? value : part.group("before") + value + part.group("after"));
-        });
+        String sentence = PLACEHOLDER
+                .matcher(template + "[, with the comment “{request_comment}”]")
+                .replaceAll(part -> {
+                    boolean isRequired = part.group("required") != null;
+                    String value = Texts.shortened(
+                            value(event, part.group(isRequired ? "required" : "optional")), VALUE_CHARS_MAX);
+                    return Matcher.quoteReplacement(
+                            isRequired || value.isEmpty() ? value : part.group("before") + value + part.group("after"));
+                });
         return ChatText.neutralize(sentence.endsWith(".") ? sentence : sentence + ".");
     }
 
