@@ -276,6 +276,8 @@ schemas:
     revision: The revision that committed the change
     applied: The members that are known to have applied the change, by name
     pending: The members that have not applied the committed change yet
+    rollouts: The roll-outs that a rollback has aborted or left under way
+    warnings: What the author of the change should know
   Vote:
     vote: ack if the member accepted the change, or nack if the member rejected it
     reason: Why the member rejected the change
@@ -425,6 +427,7 @@ schemas:
     reason: Why the client rejected the value, or else empty
     interval_ms: How many milliseconds to wait before the next report
   Rollout:
+    warnings: In the response that starts the roll-out, what its author should know
     healthy: The health query
     health: The latest result of the health query
     id: The id of the roll-out
@@ -525,6 +528,75 @@ schemas:
     path: The entry to revert; specify either path or prefix
     prefix: The prefix to revert; specify either path or prefix
     revision: The revision to revert to
+    abort_rollouts: In /v1/config-rollbacks, first abort the roll-outs that lie wholly within the path or prefix
+  PlanRequest:
+    changes: Plan exactly these entries. A request names one kind of change, which is this one or one of the next seven.
+    set: Plan a new value for one entry and for the other spellings of its name
+    promote: Plan to copy values from one profile to another
+    undo: Plan to revert one release
+    rollback: Plan to revert a path or prefix; only path, prefix and revision are allowed
+    rename: Plan to move all entries of an application
+    remove: Plan to delete all entries of an application
+    review: Plan the approval of the review with this id
+    stages: The stages, to plan the change as a roll-out
+    stop_when: The thresholds at which the roll-out stops
+    healthy: The health query of the roll-out, which a plan does not run
+    untried: The targets that would get the value without a canary
+  EntryToSet:
+    path: The path of the entry
+    value: The new JSON value
+    if_revision: If other spellings change too, the revision at which the entry must have been modified last, or 0 if it must not exist
+  Promotion:
+    application: The name of the application
+    from: The profile to copy from
+    to: The profile to copy to
+    names: The values or sections to copy
+    all: True to copy everything that the source profile's own layer sets, except secrets
+  Undo:
+    revision: The revision of the release
+    prefix: Revert only the paths with this prefix
+  Rename:
+    application: The current name
+    to: The new name
+    keep: True to keep the entries under the current name too
+  Removal:
+    application: The name of the application
+  ChangePlan:
+    revision: The revision on which the plan is based
+    release: The body of the release, roll-out or review that makes the change; absent if no entry changes, and for a review
+    comment: A suggestion for the comment in the history
+    entries: The entries that change, or for a promotion, the settings
+    effect: How the change affects applications
+    obstacles: What currently prevents the caller from making the change
+    remaining: For a promotion, the first 1,000 settings that stay different
+    remaining_omitted: How many more settings stay different
+    rollouts: The roll-outs that are under way where the change applies
+    warnings: What the author of the change should know
+  PlannedEntry:
+    type: add, change or delete
+    path: The path of the entry or setting
+    name: For a promotion, the name of the setting
+    from: The current value
+    to: The new value
+    from_omitted: True if the current value was left out, because a plan shows at most 4 MiB of values
+    to_omitted: True if the new value was left out for that reason
+    inherited_from: The layer that supplies the current value, if the target's own layer does not
+  RemainingDifference:
+    name: The name of the setting
+    path: Where the target has the setting, or would get it
+    reason: not-selected, secret, inherited (by the source) or only-in-target
+    source: The value in the source profile
+    target: The value in the target profile
+    source_omitted: True if the source's value was left out, because a plan shows at most 4 MiB of values
+    target_omitted: True if the target's value was left out for that reason
+  RolloutInRange:
+    id: The id of the roll-out
+    state: running or paused, before any abort
+    paths: The first 20 of its paths that the caller may read
+    action: abort, if a rollback aborts the roll-out, or else keep
+  ChangeWarning:
+    type: empties-layer, deletes-secret, earlier-secret, other-spelling, unknown-profile, skipped-secret, stays-different, not-restored, left-behind or partly-readable
+    message: A sentence for people, which names paths but no values
   ConfigDifference:
     path: The path of the entry
     type: added, removed or changed

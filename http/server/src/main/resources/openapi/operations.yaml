@@ -134,7 +134,9 @@ configuration:
   POST /v1/config-releases:
     {id: releaseConfig, does: Change several entries at once, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [change, dry_run, effect, values], body: Release, example: {changes: [{path: db/host, value: a}, {path: db/port, value: 5432}]}, 200: ConfigChanged, 202: ConfigChanged}
   POST /v1/config-rollbacks:
-    {id: rollBackConfig, does: Revert entries to an earlier revision, needs: "The change needs `write config` on the path or prefix.", query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
+    {id: rollBackConfig, does: Revert entries to an earlier revision, needs: "The change needs `write config` on the path or prefix, or else `read config` there and `write config` on the paths that change.", query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
+  POST /v1/config-plans:
+    {id: planConfigChange, does: "Show what a change would do, and change nothing", needs: "The plan needs `read config` on the paths that it is about.", query: [timeout, unseal, values], body: PlanRequest, example: {rollback: {prefix: db/, revision: 1}}, 200: ChangePlan}
   GET /v1/config-history:
     {id: getConfigHistory, does: List the history of configuration changes, ask: "/v1/config-history?prefix=db/", query: [path, prefix, limit, before, readable, read], answer headers: [Parley-Filtered], 200: ConfigHistory}
   GET /v1/config-diff:

@@ -193,7 +193,7 @@ schemas:
   ProfileEffect: {application: text, profile: text, differences: integer, added: [text], changed: [text], removed: [text], problems: [text], warnings: [text], (values): [ValueChange]}
   ValueChange: {name: text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean}
   Applied: {after_ms: integer}
-  ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text]}
+  ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text], (rollouts): [RolloutInRange], (warnings): [ChangeWarning]}
   Vote: {vote: text, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
@@ -222,7 +222,7 @@ schemas:
   TrialList: {rollouts: [integer]}
   TrialReport: {rollout: NumberOrText, (client): text, session: text, status: text, (reason): text}
   TrialState: {state: text, rejected: boolean, reason: text, interval_ms: integer}
-  Rollout: {id: text, state: text, (reason): text, (cause): text, (targets): TargetList, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (reports): [json], (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (untried_accepted_by): [text]}
+  Rollout: {id: text, state: text, (reason): text, (cause): text, (targets): TargetList, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (warnings): [ChangeWarning], (reports): [json], (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (untried_accepted_by): [text]}
   ConfigValues: {"*": json}
   Application: {name: text, profiles: [text]}
   ApplicationList: {revision: integer, applications: [Application], (filtered): boolean}
@@ -234,7 +234,18 @@ schemas:
   SecretList: {revision: integer, keys: [text], items: [SecretEntry]}
   SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer}
-  Rollback: {(path): text, (prefix): text, revision: integer, (comment): text}
+  Rollback: {(path): text, (prefix): text, revision: integer, (comment): text, (unchanged): UnchangedSince, (abort_rollouts): boolean}
+  PlanRequest: {(changes): [ConfigChange], (unchanged): UnchangedSince, (restores): integer, (set): EntryToSet, (promote): Promotion, (undo): Undo, (rollback): Rollback, (rename): Rename, (remove): Removal, (review): text, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (untried): [text]}
+  EntryToSet: {path: text, value: json, (if_revision): integer}
+  Promotion: {application: text, from: text, to: text, (names): [text], (all): boolean}
+  Undo: {revision: integer, (prefix): text}
+  Rename: {application: text, to: text, (keep): boolean}
+  Removal: {application: text}
+  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (targets): TargetList, (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], warnings: [ChangeWarning]}
+  PlannedEntry: {type: text, path: text, (name): text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean, (inherited_from): text}
+  RemainingDifference: {name: text, path: text, reason: text, (source): json, (target): json, (source_omitted): boolean, (target_omitted): boolean}
+  RolloutInRange: {id: text, state: text, paths: [text], action: text}
+  ChangeWarning: {type: text, message: text}
   ConfigDifference: {path: text, type: text, (from): json, (to): json}
   ConfigDifferences: {from: integer, to: integer, changes: [ConfigDifference]}
   ConfigSchema: {prefix: text, mod_revision: integer}

@@ -78,7 +78,9 @@ import dev.parley.http.api.maintenance.ProofResource;
 import dev.parley.http.api.maintenance.RestoreResource;
 import dev.parley.http.api.maintenance.ScrubResource;
 import dev.parley.http.api.overview.ConfigOverviewResource;
+import dev.parley.http.api.plan.ConfigPlanResource;
 import dev.parley.http.api.plan.ConfigRollbackResource;
+import dev.parley.http.api.plan.SecretCopies;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.process.ProcessBatch;
 import dev.parley.http.api.process.ProcessLogs;
@@ -217,6 +219,10 @@ public final class Routes implements Protocol {
                 new ConfigResource(configChanges, longPoll, clients, instances),
                 new ConfigReleaseResource(configChanges),
                 new ConfigRollbackResource(configChanges),
+                new ConfigPlanResource(
+                        configChanges,
+                        new SecretCopies(
+                                config.sealingKeys(), node.environment().secrets())),
                 new ConfigListResource(digestReads),
                 new ConfigAppListResource(),
                 new ConfigAppResource(applicationReads),

@@ -4,7 +4,7 @@ package dev.parley.http.appconfig;
  * Bounds the work of spelling out objects and lists. Every member repeats the name of its parent, so one stored megabyte could otherwise
  * expand to gigabytes.
  */
-final class ExpansionBudget {
+public final class ExpansionBudget {
     static final int NAMES_MAX = 100_000;
     static final int CHARS_MAX = 8 << 20;
 
@@ -12,7 +12,7 @@ final class ExpansionBudget {
     private long chars;
 
     /** @throws UnrepresentableConfig when this name exceeds the budget */
-    void charge(String name) {
+    public void charge(String name) {
         names++;
         chars += name.length();
         if (names > NAMES_MAX || chars > CHARS_MAX) {

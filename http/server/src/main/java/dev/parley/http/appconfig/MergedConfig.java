@@ -150,6 +150,11 @@ public final class MergedConfig {
         return Collections.unmodifiableCollection(byName.values());
     }
 
+    /** Every definition in the layers, including the overridden ones, weakest first. */
+    public List<Property> definitions() {
+        return Collections.unmodifiableList(definitions);
+    }
+
     /** Whether two entries of one layer define the same name, so that the order of the layer's entries decided the result. */
     public boolean dependsOnEntryOrder() {
         return dependsOnEntryOrder;

@@ -11,10 +11,10 @@ import dev.parley.store.data.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the member {@code effect} of a dry run: the profiles of applications that would get other values outside of any roll-out. */
-final class ChangeEffect {
+/** Writes the member {@code effect} of a plan or a dry run: the profiles of applications that would get other values outside of any roll-out. */
+public final class ChangeEffect {
     /** Values are listed only on request, because pipelines print the effect into their logs. */
-    static final String VALUES = "values";
+    public static final String VALUES = "values";
 
     private static final int PROFILES_MAX = 20_000;
     private static final int TEXTS_PER_LIST_MAX = 20;
@@ -34,13 +34,13 @@ final class ChangeEffect {
     private int unaffected;
     private int omitted;
 
-    ChangeEffect(ProposedLayers layers, JsonWriter json, boolean withValues) {
+    public ChangeEffect(ProposedLayers layers, JsonWriter json, boolean withValues) {
         this.layers = layers;
         this.json = json;
         this.withValues = withValues;
     }
 
-    void write(List<ConfigChange> changes) {
+    public void write(List<ConfigChange> changes) {
         json.name("effect").object().name("affected").array();
         layers.affectedProfiles(changes).forEach(this::add);
         json.endArray()

@@ -18,6 +18,7 @@ import dev.parley.store.data.Bytes;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** {@code /v1/config-releases}: several entries in one agreement, all or none. */
@@ -55,10 +56,21 @@ public final class ConfigReleaseResource implements Resource {
             return new DryRun(agreements, request)
                     .answer(release.proposal(request, params, Optional.empty()), List.of());
         }
-        return agree(agreements, request, params, companions, content, release, release.changes());
+        return agree(
+                agreements,
+                request,
+                params,
+                companions,
+                content,
+                release,
+                release.changes(),
+                json -> ResultWarnings.writeAfterCommit(json, request, release.changes()));
     }
 
-    /** @param told those that the answer names */
+    /**
+     * @param told those that the answer names
+     * @param notes writes further members of the response
+     */
     public static Answer agree(
             ConfigChanges agreements,
             ApiRequest request,
@@ -66,13 +78,15 @@ public final class ConfigReleaseResource implements Resource {
             WriteHeaders companions,
             Bytes content,
             ReleaseBody release,
-            List<ConfigChange> told) {
+            List<ConfigChange> told,
+            Consumer<JsonWriter> notes) {
         ConfigProposer.Request change = release.proposal(request, params, Optional.empty());
         Agreed agreed = agreements.agree(request, companions, content, change);
         JsonWriter json = new JsonWriter(512);
         json.object();
         ConfigChanges.paths(json, told);
         writeSecrets(json, told);
+        notes.accept(json);
         ConfigResource.describe(json, agreed);
         return ConfigResource.answer(agreed.committed().pending().isEmpty() ? 200 : 202, json, agreed);
     }

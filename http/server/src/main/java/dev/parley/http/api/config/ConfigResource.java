@@ -134,6 +134,7 @@ public final class ConfigResource implements Resource {
         JsonWriter body = new JsonWriter(json.size() + 256);
         body.object().name("path").utf8(path.bytes().unsafeArray());
         body.name("value").json(json.unsafeArray());
+        ResultWarnings.writeAfterCommit(body, request, change.changes());
         describe(body, agreed);
         int status = agreed.committed().pending().isEmpty() ? isNew(request.replica(), path, agreed) ? 201 : 200 : 202;
         Answer answer = answer(status, body, agreed).etag(agreed.committed().revision());

@@ -16,10 +16,17 @@ import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.canary.TargetRules;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ConfigLevel;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.ReadThrough;
+import dev.parley.store.data.Version;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.PathTrail;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks a change against one snapshot and this node's validators, and describes the change without proposing it. */
 public record DryRun(ConfigChanges changes, ApiRequest request) {
@@ -36,7 +43,7 @@ public record DryRun(ConfigChanges changes, ApiRequest request) {
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
             JsonWriter json = new JsonWriter(512).object();
             ConfigChanges.paths(json, change.changes());
-            describe(json, read, change, untried, requestedDetail());
+            describe(json, read, change, untried, requestedDetail(), Set.of());
             return Answer.json(200, json.end()).revision(read.revision());
         }
     }
@@ -58,11 +65,17 @@ public record DryRun(ConfigChanges changes, ApiRequest request) {
     /**
      * Writes the members {@code targets}, {@code effect} and {@code obstacles}, as far as they apply.
      *
+     * @param aborted the roll-outs that will be aborted before the change is made
      * @throws Problem if the change is invalid
      */
     public void describe(
-            JsonWriter json, OpenRead read, ConfigProposer.Request change, List<String> untried, Detail detail) {
-        ProposedLayers layers = requireValid(read, change);
+            JsonWriter json,
+            OpenRead read,
+            ConfigProposer.Request change,
+            List<String> untried,
+            Detail detail,
+            Set<Long> aborted) {
+        ProposedLayers layers = requireValid(read, change, aborted);
         Caller caller = request.caller();
         Optional<Census> census = detail != Detail.VALIDITY || change.plan().isPresent()
                 ? changes.censuses().take(caller, read, change)
@@ -80,17 +93,41 @@ public record DryRun(ConfigChanges changes, ApiRequest request) {
         }
     }
 
-    private ProposedLayers requireValid(OpenRead read, ConfigProposer.Request change) {
+    private ProposedLayers requireValid(OpenRead read, ConfigProposer.Request change, Set<Long> aborted) {
         if (!ConfigLevel.isSupportedByAllMembers(read.view())) {
             throw Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED);
         }
         changes.requireValid(request.caller(), change);
-        if (change.refusal(read.view(), read.revision()).orElse(null) instanceof Outcome.Refused why) {
+        if (change.refusal(new WithoutRollouts(read.view(), aborted), read.revision())
+                        .orElse(null)
+                instanceof Outcome.Refused why) {
             throw Outcomes.problem(why, read.revision(), ConfigChanges.asked(request.caller(), change.command()));
         }
         long deadline = changes.nanos().getAsLong() + change.timeout().toNanos();
         ProposedLayers layers = changes.applications().layers(request, read, change, deadline);
+        layers.ignore(aborted);
         changes.applications().requireValid(request, read, change, layers);
         return layers;
+    }
+
+    /** A view in which some roll-outs no longer hold their paths. */
+    private record WithoutRollouts(MapView source, Set<Long> ids) implements ReadThrough {
+        @Override
+        public void scan(Keyspace keyspace, KeyRange range, long revision, boolean reverse, MapView.Visitor visitor) {
+            source.scan(
+                    keyspace,
+                    range,
+                    revision,
+                    reverse,
+                    (path, live) -> isHidden(keyspace, live) || visitor.visit(path, live));
+        }
+
+        private boolean isHidden(Keyspace keyspace, Version.Live live) {
+            return keyspace == Keyspace.CONFIG_TRAIL
+                    && PathTrail.of(live)
+                            .running()
+                            .filter(running -> ids.contains(running.passage().rollout()))
+                            .isPresent();
+        }
     }
 }

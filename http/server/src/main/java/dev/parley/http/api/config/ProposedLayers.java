@@ -57,7 +57,7 @@ public final class ProposedLayers {
     private long cachedBytes;
     private final Map<String, Set<String>> storedProfiles = new HashMap<>();
 
-    ProposedLayers(OpenRead read, ApiRequest request, List<ConfigChange> changes, BooleanSupplier isOverdue) {
+    public ProposedLayers(OpenRead read, ApiRequest request, List<ConfigChange> changes, BooleanSupplier isOverdue) {
         this.read = read;
         this.request = request;
         this.isOverdue = isOverdue;
@@ -68,6 +68,20 @@ public final class ProposedLayers {
         for (long id : Rollouts.underWay(read.view())) {
             Rollouts.find(read.view(), id).orElseThrow().paths().forEach(path -> addPending(id, path));
         }
+    }
+
+    /** Leaves out roll-outs that will be aborted before the proposal is made. */
+    void ignore(Set<Long> rollouts) {
+        pending.values().forEach(changes -> changes.keySet().removeAll(rollouts));
+    }
+
+    /**
+     * The stable entries of a layer.
+     *
+     * @throws UnrepresentableConfig if the layer is too large to be read
+     */
+    public ConfigLayer stored(String prefix) {
+        return new ConfigLayer(prefix, stable(prefix));
     }
 
     private void addPending(long id, Key path) {
@@ -176,7 +190,7 @@ public final class ProposedLayers {
     }
 
     /** The permissions that the caller lacks to read these layers. As in a read, an empty layer needs none. */
-    List<Need> missingPermissions(List<String> prefixes) {
+    public List<Need> missingPermissions(List<String> prefixes) {
         return prefixes.stream()
                 .filter(prefix -> !request.caller().may(toRead(prefix)))
                 .filter(prefix -> profilesOf(LayerNames.applicationOf(prefix), id -> id != PROPOSAL)
@@ -210,15 +224,20 @@ public final class ProposedLayers {
         }
         List<ConfigLayer> layers =
                 prefixes.stream().map(prefix -> layer(prefix, applied)).toList();
-        long bytes = layers.stream().mapToLong(ProposedLayers::storedBytes).sum();
-        requireReadable(bytes);
-        long heap = LayerReader.heapToMerge(bytes);
+        long heap = heapToMerge(layers);
         request.heap().require(heap);
         try {
             return use.apply(MergedConfig.of(layers));
         } finally {
             request.heap().release(heap);
         }
+    }
+
+    /** @throws UnrepresentableConfig if the layers are too large to be read */
+    public static long heapToMerge(List<ConfigLayer> layers) {
+        long bytes = layers.stream().mapToLong(ProposedLayers::storedBytes).sum();
+        requireReadable(bytes);
+        return LayerReader.heapToMerge(bytes);
     }
 
     /** Whether the proposal deletes the last entry of a layer. */

@@ -14,6 +14,7 @@ import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.config.DryRun;
 import dev.parley.http.api.config.EmergencyParameter;
 import dev.parley.http.api.config.ReleaseBody;
+import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.instance.TargetJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -133,7 +134,9 @@ public final class ConfigRolloutResource implements Resource {
         Agreed agreed = agreements.agree(request, companions, content, change, begin.untried());
         String id = ConfigJson.id(agreed.committed().proposal());
         try (OpenRead read = newest(request, agreed.committed().revision(), params)) {
-            Answer answer = Answer.json(201, changed(request.caller(), read, id, params))
+            JsonWriter json = changed(request.caller(), read, id, params);
+            ResultWarnings.writeAfterCommit(json, request, change.changes());
+            Answer answer = Answer.json(201, json.end())
                     .revision(read.revision())
                     .header("Location", "/v1/config-rollouts/" + id);
             return agreed.replayed() ? answer.header(Outcomes.REPLAY, "true") : answer;
@@ -210,7 +213,8 @@ public final class ConfigRolloutResource implements Resource {
         }
         long revision = result instanceof Result.Decided decided ? decided.revision() : 0;
         try (OpenRead read = newest(request, revision, params)) {
-            Answer answer = Answer.json(200, changed(request.caller(), read, id, params));
+            Answer answer =
+                    Answer.json(200, changed(request.caller(), read, id, params).end());
             return marked(answer.revision(read.revision()), result);
         }
     }
@@ -246,7 +250,7 @@ public final class ConfigRolloutResource implements Resource {
         RolloutJson.summary(
                 json, read.view(), rollout.state() == Rollout.State.STOPPED ? rollout.withoutReason() : rollout);
         writeTargets(json, caller, read, rollout);
-        return json.end();
+        return json;
     }
 
     private static void writeTargets(JsonWriter json, Caller caller, OpenRead read, Rollout rollout) {
@@ -284,10 +288,13 @@ public final class ConfigRolloutResource implements Resource {
         Params params = request.params(known);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             return read.mark(Answer.json(
-                    200, details(request.caller(), read, find(request.caller(), read, ctx.pathParam("id")), params)));
+                    200,
+                    details(request.caller(), read, find(request.caller(), read, ctx.pathParam("id")), params)
+                            .end()));
         }
     }
 
+    /** The caller ends the object. */
     private static JsonWriter details(Caller caller, OpenRead read, Rollout rollout, Params params) {
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) CLIENTS_DEFAULT);
         Optional<Said> status = params.text("status").map(ConfigRolloutResource::said);
@@ -310,7 +317,7 @@ public final class ConfigRolloutResource implements Resource {
             }
             return count[0] < limit;
         });
-        return json.endArray().end();
+        return json.endArray();
     }
 
     private static Said said(String status) {

@@ -1,0 +1,42 @@
+package dev.parley.http.api.plan;
+
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Limits;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Collects computed changes, and gives up as soon as they exceed one release, so that a plan for a huge range needs little memory. */
+final class ChangeList {
+    private final SortedMap<Key, ConfigChange> changes = new TreeMap<>();
+    private final String subject;
+    private long valueBytes;
+
+    /** @param subject what the refusal calls the change, such as "The rollback of orders/" */
+    ChangeList(String subject) {
+        this.subject = subject;
+    }
+
+    /** Returns true, so that a scan goes on. */
+    boolean add(ConfigChange change) {
+        changes.put(change.path(), change);
+        valueBytes += change.json().map(Bytes::size).orElse(0);
+        if (changes.size() > Limits.CHANGES_PER_PROPOSAL_MAX || valueBytes > Limits.VALUE_BYTES_MAX) {
+            throw Problem.of(
+                    ProblemType.BODY_TOO_LARGE,
+                    "/changes",
+                    subject + " is too large, because a release can contain at most " + Limits.CHANGES_PER_PROPOSAL_MAX
+                            + " changes and " + Limits.VALUE_BYTES_MAX + " bytes of values.");
+        }
+        return true;
+    }
+
+    /** Sorted by path. */
+    List<ConfigChange> toList() {
+        return List.copyOf(changes.values());
+    }
+}

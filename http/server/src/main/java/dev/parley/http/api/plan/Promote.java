@@ -1,0 +1,85 @@
+package dev.parley.http.api.plan;
+
+import dev.parley.http.api.config.ProposedLayers;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.Problem;
+import dev.parley.http.plan.PlanWarning;
+import dev.parley.http.plan.Promotion;
+import dev.parley.store.data.Limits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Copies values from one profile of an application to another. */
+record Promote(String application, String from, String to, List<String> names, boolean all) {
+    static Promote read(JsonObject body) {
+        body.only(List.of("application", "from", "to", "names", "all"));
+        var promote = new Promote(
+                Planning.application(body, "application"),
+                profile(body, "from"),
+                profile(body, "to"),
+                body.texts("names", Limits.CHANGES_PER_PROPOSAL_MAX),
+                body.flag("all"));
+        if (promote.from().equals(promote.to())) {
+            throw Problem.field(body.pointer("to"), "The fields from and to must name two different profiles.");
+        }
+        return promote;
+    }
+
+    private static String profile(JsonObject body, String field) {
+        String name = body.requiredText(field);
+        if (!LayerNames.isProfile(name)) {
+            throw Problem.field(body.pointer(field), "The name of a profile must be " + LayerNames.RULE + ".");
+        }
+        return name;
+    }
+
+    Draft draft(Planning planning, SecretCopies secrets) {
+        ProposedLayers layers = planning.storedLayers();
+        List<ConfigLayer> source = stack(planning, layers, from);
+        List<ConfigLayer> target = stack(planning, layers, to);
+        // A mistyped profile has the base values, which would otherwise replace the overrides of the target.
+        if (!hasLayer(source, LayerNames::profileOf, from)
+                || !hasLayer(source, LayerNames::applicationOf, application)) {
+            throw Problem.field(
+                    "/promote/from",
+                    "The application " + application + " has no values for the profile " + from
+                            + ". Check the spelling of both names.");
+        }
+        var promotion = new Promotion(source, target);
+        names.forEach(promotion::select);
+        if (all) {
+            promotion.selectAll();
+        }
+        Promotion.Result result = promotion.plan(
+                (json, sourceLayer, targetLayer) -> secrets.copy(planning, json, sourceLayer, targetLayer));
+        List<PlanWarning> warnings = new ArrayList<>(result.warnings());
+        if (!hasLayer(target, LayerNames::profileOf, to)) {
+            warnings.addFirst(new PlanWarning(
+                    PlanWarning.Type.UNKNOWN_PROFILE,
+                    application + " has no values for the profile " + to + " yet; check its spelling"));
+        }
+        return new Draft(
+                result.changes(),
+                List.of(result.layer()),
+                "Promote from " + from + " to " + to,
+                warnings,
+                new Draft.Origin.Promoted(result));
+    }
+
+    private List<ConfigLayer> stack(Planning planning, ProposedLayers layers, String profile) {
+        List<String> prefixes = LayerNames.prefixes(List.of(application), List.of(profile));
+        layers.missingPermissions(prefixes).forEach(planning.caller()::require);
+        List<ConfigLayer> stack = prefixes.stream().map(layers::stored).toList();
+        planning.request().heap().require(ProposedLayers.heapToMerge(stack));
+        return stack;
+    }
+
+    private static boolean hasLayer(List<ConfigLayer> stack, UnaryOperator<String> part, String name) {
+        return stack.stream()
+                .anyMatch(layer ->
+                        !layer.entries().isEmpty() && part.apply(layer.prefix()).equals(name));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.parley.http.api.plan;
+
+import dev.parley.http.api.config.ConfigReads;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.PathKeys;
+import dev.parley.http.message.Problem;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.view.ConfigEntry;
+import java.util.List;
+import java.util.Optional;
+
+/** @param scope a path, or a prefix if {@code range} is one */
+record Rollback(String scope, KeyRange range, long revision) {
+    static final List<String> FIELDS = List.of("path", "prefix", "revision");
+
+    /** @param body whose unknown fields the caller has refused */
+    static Rollback read(JsonObject body) {
+        if (body.has("path") == body.has("prefix")) {
+            throw Problem.field(body.pointer("path"), "Specify either path or prefix, but not both.");
+        }
+        String scope = body.requiredText(body.has("path") ? "path" : "prefix");
+        KeyRange range = body.has("path")
+                ? KeyRange.single(PathKeys.ofField(body.pointer("path"), scope))
+                : KeyRange.prefix(PathKeys.prefixOfField(body.pointer("prefix"), scope));
+        long revision = body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision"));
+        return new Rollback(scope, range, revision);
+    }
+
+    Draft draft(Planning planning) {
+        planning.caller().require(Need.of(Verb.READ, AccessKind.CONFIG, range));
+        List<ConfigChange> changes = changes(planning);
+        return new Draft(
+                changes,
+                planning.caller().may(Planning.toRead(scope)) ? List.of(scope) : List.of(),
+                "Roll back to revision " + revision,
+                RestoreWarnings.of(planning, changes, revision),
+                new Draft.Origin.Restore(revision, Optional.of(range)));
+    }
+
+    RolloutList rollouts(Planning planning) {
+        return RolloutList.of(planning, List.of(scope), Optional.of(range));
+    }
+
+    /** The caller's permissions for the range are not checked. */
+    List<ConfigChange> changes(Planning planning) {
+        var redactor = new HistoryRedactor(planning.caller());
+        var changes = new ChangeList("The rollback of \"" + scope + "\"");
+        return ConfigReads.at(planning.read(), "/revision", revision, past -> {
+            past.scan(Keyspace.CONFIG, range, false, (path, live) -> {
+                boolean isUnchanged = planning.current(path)
+                        .equals(Optional.of(ConfigEntry.of(live).json()));
+                return isUnchanged || changes.add(planning.restoration(past, path, redactor));
+            });
+            planning.read()
+                    .scan(
+                            Keyspace.CONFIG,
+                            range,
+                            false,
+                            (path, live) -> past.get(Keyspace.CONFIG, path).isPresent()
+                                    || changes.add(new ConfigChange(path, Optional.empty())));
+            return changes.toList();
+        });
+    }
+}

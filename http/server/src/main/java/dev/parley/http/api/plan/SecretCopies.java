@@ -1,0 +1,86 @@
+package dev.parley.http.api.plan;
+
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.coordination.secret.SealingFailure;
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.config.ProtectionCheck;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.view.Access;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Seals the secrets of one layer for another, which discloses them to everybody who may open that other layer.
+ *
+ * @param nonces cryptographically strong
+ */
+public record SecretCopies(SealingKeys keys, RandomGenerator nonces) {
+    /** A copy needs the permission to open the source. */
+    Bytes copy(Planning planning, Bytes json, String source, String target) {
+        return reseal(planning, json, source, target, () -> false);
+    }
+
+    /** A rename needs no permission to open the source if a second person must approve it and no role gains access by it. */
+    Bytes move(Planning planning, Bytes json, String source, String target) {
+        return reseal(
+                planning,
+                json,
+                source,
+                target,
+                () -> planning.caller().may(toWrite(source))
+                        && needsApproval(planning, target)
+                        && disclosesNothing(planning.read(), source, target));
+    }
+
+    private Bytes reseal(Planning planning, Bytes json, String source, String target, BooleanSupplier isHarmless) {
+        if (!SealedText.occursIn(json)) {
+            return json;
+        }
+        Caller caller = planning.caller();
+        caller.require(toWrite(target));
+        if (!source.equals(target)) {
+            if (caller.may(HistoryRedactor.toOpen(source)) || !isHarmless.getAsBoolean()) {
+                caller.require(HistoryRedactor.toOpen(source));
+            }
+            caller.trail().requireRecord();
+        }
+        try {
+            return SealedText.replace(json, text -> keys.reseal(source, target, text, nonces));
+        } catch (SealingFailure failure) {
+            throw Problem.of(
+                    keys.ids().containsAll(SealedText.keyIds(json)) ? ProblemType.REJECTED : ProblemType.KEY_MISSING,
+                    "A secret in " + source + " cannot be sealed for " + target + ". " + failure.sentence());
+        }
+    }
+
+    private static Need toWrite(String layer) {
+        return Need.of(Verb.WRITE, AccessKind.CONFIG, Planning.range(layer));
+    }
+
+    /** The protection must cover the whole layer, because a sealed text can be stored at any of its paths. */
+    private static boolean needsApproval(Planning planning, String layer) {
+        OpenRead read = planning.read();
+        return ProtectionCheck.ofPaths(read.view(), read.revision(), List.of(Key.of(layer)))
+                .approvalRefusal(planning.caller().user(), 0)
+                .isPresent();
+    }
+
+    private static boolean disclosesNothing(OpenRead read, String source, String target) {
+        return Access.all(read.view(), Access.Family.ROLE, read.revision()).stream()
+                .map(role -> Access.rights(read.view(), List.of(role.name()), read.revision()))
+                .allMatch(rights -> rights.missing(HistoryRedactor.toOpen(source))
+                                .isEmpty()
+                        || rights.missing(new Need.Somewhere(Verb.READ, AccessKind.SECRET, Planning.range(target)))
+                                .isPresent());
+    }
+}

@@ -1,0 +1,179 @@
+package dev.parley.http.api.plan;
+
+import com.google.common.base.Strings;
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.config.ConfigReads;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.RolloutAccess;
+import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.appconfig.JsonEquality;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.Numbers;
+import dev.parley.http.message.PathKeys;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.PlanWarning;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.config.ArchivedHistory;
+import dev.parley.store.config.ConfigHistoryItem;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Limits;
+import dev.parley.store.view.ClusterState;
+import dev.parley.store.view.Rollout;
+import dev.parley.store.view.Rollouts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reverts the readable entries of one release below a prefix, and keeps all later changes. */
+record Undo(long revision, String prefix) {
+    static Undo read(JsonObject body) {
+        body.only(List.of("revision", "prefix"));
+        String prefix = body.text("prefix").orElse("");
+        PathKeys.prefixOfField(body.pointer("prefix"), prefix);
+        return new Undo(body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision")), prefix);
+    }
+
+    Draft draft(Planning planning) {
+        List<Key> paths = releasedPaths(planning);
+        var redactor = new HistoryRedactor(planning.caller());
+        var list = new ChangeList("Undoing revision " + revision);
+        ConfigReads.at(
+                planning.read(),
+                "/revision",
+                revision,
+                after -> ConfigReads.at(planning.read(), "/revision", revision - 1, before -> {
+                    for (Key path : paths) {
+                        Optional<Bytes> current = planning.current(path);
+                        Optional<Bytes> released = Planning.valueAt(after, path);
+                        Optional<Bytes> earlier = Planning.valueAt(before, path);
+                        if (isSame(released, earlier)) {
+                            continue;
+                        }
+                        // The permission comes first, because the outcome of a comparison would test a guess of a
+                        // withheld value.
+                        ConfigChange revert = planning.restoration(before, path, redactor);
+                        if (!isSame(current, earlier)) {
+                            requireUnchanged(path, current, released);
+                            list.add(revert);
+                        }
+                    }
+                    return list;
+                }));
+        List<ConfigChange> changes = list.toList();
+        List<PlanWarning> warnings = new ArrayList<>(RestoreWarnings.of(planning, changes, revision - 1));
+        if (!planning.caller().may(Planning.toRead(prefix))) {
+            warnings.add(new PlanWarning(
+                    PlanWarning.Type.PARTLY_READABLE,
+                    "if the release also changed paths that you may not read, those keep their values"));
+        }
+        return new Draft(
+                changes,
+                guarded(planning, paths),
+                "Undo revision " + revision,
+                warnings,
+                new Draft.Origin.Restore(revision - 1, Optional.empty()));
+    }
+
+    private static boolean isSame(Optional<Bytes> left, Optional<Bytes> right) {
+        return left.isPresent() && right.isPresent() ? JsonEquality.same(left.get(), right.get()) : left.equals(right);
+    }
+
+    private void requireUnchanged(Key path, Optional<Bytes> current, Optional<Bytes> released) {
+        if (!isSame(current, released)) {
+            throw Problem.of(
+                            ProblemType.SUPERSEDED,
+                            "The entry " + path + " was changed again after revision " + revision
+                                    + ". Undo the later release first, or roll the entry back to revision "
+                                    + (revision - 1) + ".")
+                    .with(json -> json.name("path").text(path.toString()));
+        }
+    }
+
+    /** A release can name only so many prefixes, so a large one is guarded by its layers, or else by the prefix of all its paths. */
+    private static List<String> guarded(Planning planning, List<Key> paths) {
+        List<String> entries = paths.stream().map(Key::toString).toList();
+        List<String> layers = entries.stream()
+                .map(path -> SealedText.layerOf(path).orElse(path))
+                .distinct()
+                .toList();
+        return Stream.of(
+                        entries,
+                        layers,
+                        entries.stream().reduce(Strings::commonPrefix).stream().toList())
+                .filter(prefixes -> prefixes.size() <= Limits.UNCHANGED_PREFIXES_MAX)
+                .findFirst()
+                .orElseThrow()
+                .stream()
+                .filter(guard -> planning.caller().may(Planning.toRead(guard)))
+                .toList();
+    }
+
+    private List<Key> releasedPaths(Planning planning) {
+        List<ConfigHistoryItem> items = items(planning.read()).stream()
+                .filter(item -> planning.mayRead(item.path()))
+                .toList();
+        if (items.isEmpty()) {
+            throw refusal(
+                    planning,
+                    revision,
+                    rollout -> "The number " + revision + " is the id of a roll-out, " + fateOf(rollout),
+                    "Revision " + revision + " changed no entry" + (prefix.isEmpty() ? "" : " below " + prefix)
+                            + " that you may read.");
+        }
+        if (items.getFirst() instanceof ConfigHistoryItem.RolloutStep step) {
+            String subject = "Revision " + revision + " is a step of roll-out " + step.rollout();
+            throw refusal(
+                    planning,
+                    step.rollout(),
+                    rollout -> subject + ", " + fateOf(rollout),
+                    subject + ". Undo the revision at which the roll-out finished.");
+        }
+        return items.stream().map(ConfigHistoryItem::path).toList();
+    }
+
+    private List<ConfigHistoryItem> items(OpenRead read) {
+        KeyRange range = Planning.range(prefix);
+        if (revision > read.revision()) {
+            return List.of();
+        }
+        if (revision >= ClusterState.compactionRevision(read.view())) {
+            return read.view()
+                    .revision(revision)
+                    .map(record -> ConfigHistoryItem.of(read.view(), record, range))
+                    .orElse(List.of());
+        }
+        List<ConfigHistoryItem> items = new ArrayList<>();
+        ArchivedHistory.visit(read.view(), range, revision + 1, newest -> {
+            newest.stream().filter(item -> item.revision() == revision).forEach(items::add);
+            return false;
+        });
+        return items;
+    }
+
+    /** Describes the roll-out with this id if the caller may read it, so that a client can offer the way to revert it. */
+    private static Problem refusal(Planning planning, long id, Function<Rollout, String> detail, String otherwise) {
+        String field = "/undo/revision";
+        return Rollouts.find(planning.read().view(), id)
+                .filter(rollout -> RolloutAccess.mayRead(planning.caller(), rollout))
+                .map(rollout -> Problem.field(field, detail.apply(rollout)).with(json -> {
+                    json.name("rollout").object().name("id").text(Long.toString(id));
+                    json.name("state").text(ConfigJson.state(rollout.state()));
+                    json.name("revision").number(rollout.revision()).end();
+                }))
+                .orElseGet(() -> Problem.field(field, otherwise));
+    }
+
+    private static String fateOf(Rollout rollout) {
+        return switch (rollout.state()) {
+            case FINISHED -> "which finished in revision " + rollout.revision() + ".";
+            case RUNNING, PAUSED -> "which is still under way.";
+            case STOPPED, ABORTED -> "which has already been reverted.";
+        };
+    }
+}

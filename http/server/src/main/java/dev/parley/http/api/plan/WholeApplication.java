@@ -1,0 +1,97 @@
+package dev.parley.http.api.plan;
+
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.api.config.ConfigAppListResource;
+import dev.parley.http.api.config.ProposedLayers;
+import dev.parley.http.appconfig.Ambiguities;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.message.JsonObject;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
+import dev.parley.http.plan.LayerEditor;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.Rollout;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Deletes or renames all entries of an application. */
+final class WholeApplication {
+    private WholeApplication() {}
+
+    static Draft remove(Planning planning, JsonObject body) {
+        String application = name(planning, body.only(List.of("application")), "application");
+        var changes = new ChangeList("Deleting " + application);
+        planning.read()
+                .scan(
+                        Keyspace.CONFIG,
+                        Planning.range(application + "/"),
+                        false,
+                        (path, live) -> changes.add(new ConfigChange(path, Optional.empty())));
+        return new Draft(
+                changes.toList(),
+                List.of(application + "/"),
+                "Delete the application " + application,
+                List.of(),
+                new Draft.Origin.Edit());
+    }
+
+    static Draft rename(Planning planning, JsonObject body, SecretCopies secrets) {
+        String application = name(planning, body.only(List.of("application", "to", "keep")), "application");
+        String newName = name(planning, body, "to");
+        boolean keepsOld = body.flag("keep");
+        if (!planning.isEmpty(application + "/") && !planning.isEmpty(newName + "/")) {
+            throw Problem.of(
+                    ProblemType.NAME_TAKEN, "The application " + newName + " already exists, so choose another name.");
+        }
+        requireUnambiguous(planning, application);
+        UnaryOperator<String> renamed = path -> newName + path.substring(application.length());
+        var changes = new ChangeList("Renaming " + application);
+        planning.read().scan(Keyspace.CONFIG, Planning.range(application + "/"), false, (path, live) -> {
+            Bytes json = ConfigEntry.of(live).json();
+            Bytes moved = SealedText.layerOf(path.toString())
+                    .map(layer -> secrets.move(planning, json, layer, renamed.apply(layer)))
+                    .orElse(json);
+            changes.add(new ConfigChange(LayerEditor.keyOf(renamed.apply(path.toString())), Optional.of(moved)));
+            return keepsOld || changes.add(new ConfigChange(path, Optional.empty()));
+        });
+        return new Draft(
+                changes.toList(),
+                List.of(application + "/", newName + "/"),
+                (keepsOld ? "Copy " : "Rename ") + application + " to " + newName,
+                List.of(),
+                new Draft.Origin.Move());
+    }
+
+    /** Reads the name of an application that the caller may read, and that no roll-out is changing. */
+    private static String name(Planning planning, JsonObject body, String field) {
+        String name = Planning.application(body, field);
+        if (name.equals(LayerNames.SHARED)) {
+            throw Problem.field(
+                    body.pointer(field),
+                    "The name " + name + " is reserved for the layers that all applications share.");
+        }
+        planning.caller().require(Planning.toRead(name + "/"));
+        // A roll-out that only adds entries would not conflict with the release, and would bring the application back.
+        for (Rollout rollout : RolloutList.underWay(planning.read())) {
+            if (rollout.paths().stream().anyMatch(Planning.range(name + "/")::contains)) {
+                throw Problem.of(
+                        ProblemType.IN_ROLLOUT,
+                        "The roll-out " + rollout.id() + " is changing " + name + ". Wait for it to end, or abort it.");
+            }
+        }
+        return name;
+    }
+
+    private static void requireUnambiguous(Planning planning, String application) {
+        ProposedLayers layers = planning.storedLayers();
+        for (String prefix : ConfigAppListResource.layers(planning.read(), Planning.range(application + "/"))) {
+            Ambiguities.of(layers.stored(prefix)).stream().findFirst().ifPresent(sentence -> {
+                throw Problem.of(ProblemType.PATH_CONFLICT, "The entries " + sentence + ".");
+            });
+        }
+    }
+}

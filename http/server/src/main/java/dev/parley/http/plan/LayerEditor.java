@@ -1,0 +1,310 @@
+package dev.parley.http.plan;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.ExpansionBudget;
+import dev.parley.http.appconfig.JsonEquality;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.Property;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.message.JsonReader;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.Texts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the values of one layer by name. A stored value keeps its spelling and its place, and all spellings of a name get the same
+ * value, because a program cannot start if one layer gives a variable two values.
+ */
+public final class LayerEditor {
+    /** One scalar of a stored list. @param pointer leads from the list to the scalar */
+    private record ListElement(String name, Property list, JsonPointer pointer) {}
+
+    private final ConfigLayer layer;
+    private final SpellingIndex<Property> stored;
+    private final SpellingIndex<ListElement> listElements;
+    private final NavigableSet<String> paths;
+
+    /** The edited entries by their relative paths. A missing node stands for a deletion. */
+    private final SortedMap<String, JsonNode> edited = new TreeMap<>();
+
+    /** @throws UnrepresentableConfig if the layer is too large to be read */
+    LayerEditor(ConfigLayer layer) {
+        this.layer = layer;
+        paths = new TreeSet<>(layer.entries().keySet());
+        List<Property> definitions = MergedConfig.of(List.of(layer)).definitions();
+        stored = new SpellingIndex<>(definitions, Property::name);
+        List<ListElement> elements = new ArrayList<>();
+        var budget = new ExpansionBudget();
+        for (Property property : definitions) {
+            if (property.json().size() > 1 && !isScalar(property.json())) {
+                collectElements(
+                        new ListElement(property.name(), property, JsonPointer.empty()),
+                        JsonReader.stored(property.json()),
+                        budget,
+                        elements);
+            }
+        }
+        listElements = new SpellingIndex<>(elements, ListElement::name);
+    }
+
+    /** Tests the first character only, so that the common case needs no parser. */
+    private static boolean isScalar(Bytes json) {
+        return json.at(0) > ' ' && json.at(0) != '[';
+    }
+
+    private static void collectElements(
+            ListElement at, JsonNode value, ExpansionBudget budget, List<ListElement> into) {
+        budget.charge(at.name());
+        if (value.isArray()) {
+            for (int i = 0; i < value.size(); i++) {
+                var element = new ListElement(
+                        at.name() + "[" + i + "]", at.list(), at.pointer().appendIndex(i));
+                collectElements(element, value.get(i), budget, into);
+            }
+        } else if (value.isObject()) {
+            value.forEachEntry((key, member) -> collectElements(
+                    new ListElement(
+                            PropertyNames.join(at.name(), key),
+                            at.list(),
+                            at.pointer().appendProperty(key)),
+                    member,
+                    budget,
+                    into));
+        } else if (!at.pointer().matches()) {
+            into.add(at);
+        }
+    }
+
+    /**
+     * The changes that give the layer's other spellings the values of the written entries.
+     *
+     * @param changes of this layer; the changed entries themselves stay as they are
+     */
+    public static List<ConfigChange> followers(ConfigLayer layer, List<ConfigChange> changes) {
+        Map<String, Bytes> others = new LinkedHashMap<>(layer.entries());
+        Map<String, Bytes> written = new LinkedHashMap<>();
+        for (ConfigChange change : changes) {
+            String entry = change.path().toString().substring(layer.prefix().length());
+            others.remove(entry);
+            change.json().ifPresent(json -> written.put(entry, json));
+        }
+        if (written.isEmpty() || others.isEmpty()) {
+            return List.of();
+        }
+        try {
+            var editor = new LayerEditor(new ConfigLayer(layer.prefix(), others));
+            MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), written)))
+                    .properties()
+                    .forEach(property -> editor.overwrite(NamedSetting.single(property)));
+            return editor.changes();
+        } catch (UnrepresentableConfig tooLarge) {
+            // No application can read such a layer, and the effect of the change says so.
+            return List.of();
+        }
+    }
+
+    /**
+     * Gives the layer the values of a setting. A name is added only if the layer has no spelling of it.
+     *
+     * @param needsExactName whether to add the name beside other spellings too, because a weaker layer defines exactly this name
+     * @throws PlanRefusal if another entry is in the way of a new one
+     */
+    void assign(NamedSetting setting, boolean needsExactName) {
+        if (!setting.isList()) {
+            stored.indexedElementsOf(setting.name()).forEach(this::remove);
+        }
+        boolean isStored = overwrite(setting);
+        for (Property part : setting.parts()) {
+            boolean hasExactName = stored.named(part.name()).stream()
+                    .anyMatch(property -> property.name().equals(part.name()));
+            if (!hasExactName && (!isStored || needsExactName)) {
+                add(NamedSetting.pathOf(part), JsonReader.stored(part.json()));
+            }
+        }
+    }
+
+    /** Returns whether some stored value now stands for the whole setting. */
+    private boolean overwrite(NamedSetting setting) {
+        if (setting.isIndexed()) {
+            replaceElements(setting);
+            return false;
+        }
+        JsonNode value = setting.value();
+        Set<Property> spellings = stored.named(setting.name());
+        for (Property spelling : spellings) {
+            JsonNode current = JsonReader.stored(spelling.json());
+            write(spelling, spelling.name().equals(setting.name()) ? value : inTypeOf(current, value));
+        }
+        if (value.isArray()) {
+            stored.elementsOf(setting.name()).forEach(this::remove);
+        }
+        Set<ListElement> elements = value.isContainerNode() ? Set.of() : listElements.named(setting.name());
+        elements.forEach(element -> write(element, value));
+        return !spellings.isEmpty() || !elements.isEmpty();
+    }
+
+    /** A list is replaced as a whole, so only the elements that have exactly the name of a new one stay in their places. */
+    private void replaceElements(NamedSetting list) {
+        Map<String, Property> wanted = Maps.uniqueIndex(list.parts(), Property::name);
+        for (Property former : Sets.union(stored.named(list.name()), stored.elementsOf(list.name()))) {
+            Property part = wanted.get(former.name());
+            write(former, part == null ? MissingNode.getInstance() : JsonReader.stored(part.json()));
+        }
+    }
+
+    /** Variables have no types. If a value only differs in being text, or a text spells a number or a switch, the stored type stays. */
+    static JsonNode inTypeOf(JsonNode current, JsonNode value) {
+        if (current.isValueNode() && value.isValueNode() && current.asText().equals(value.asText())) {
+            return current;
+        }
+        boolean spellsType = value.isTextual()
+                && ((current.isBoolean() && value.asText().matches("true|false"))
+                        || (current.isNumber() && value.asText().matches("-?(0|[1-9][0-9]{0,17})(\\.[0-9]{1,17})?")));
+        return spellsType ? JsonReader.stored(Bytes.utf8(value.asText())) : value;
+    }
+
+    private void remove(Property property) {
+        write(property, MissingNode.getInstance());
+    }
+
+    private void write(Property property, JsonNode value) {
+        write(property.source().entry(), property.source().members(), value);
+    }
+
+    private void write(ListElement element, JsonNode value) {
+        JsonNode list = entry(element.list().source().entry());
+        for (String key : element.list().source().members()) {
+            list = list.path(key);
+        }
+        JsonNode typed = inTypeOf(list.at(element.pointer()), value);
+        JsonPointer last = element.pointer().last();
+        JsonNode parent = list.at(element.pointer().head());
+        if (parent instanceof ArrayNode array
+                && last.getMatchingIndex() >= 0
+                && last.getMatchingIndex() < array.size()) {
+            array.set(last.getMatchingIndex(), typed);
+        } else if (parent instanceof ObjectNode object) {
+            object.set(last.getMatchingProperty(), typed);
+        }
+    }
+
+    private void write(String entry, List<String> members, JsonNode value) {
+        JsonNode result = withMember(entry(entry), members, value);
+        edited.put(entry, result);
+        if (result.isMissingNode()) {
+            paths.remove(entry);
+        } else {
+            paths.add(entry);
+        }
+    }
+
+    /** Removing the last member also removes its object, because an empty object would be a value of its own. */
+    private static JsonNode withMember(JsonNode parent, List<String> keys, JsonNode value) {
+        if (keys.isEmpty()) {
+            return value.deepCopy();
+        }
+        ObjectNode object = parent instanceof ObjectNode existing ? existing : JsonNodeFactory.instance.objectNode();
+        JsonNode member = withMember(object.path(keys.getFirst()), keys.subList(1, keys.size()), value);
+        if (member.isMissingNode()) {
+            object.remove(keys.getFirst());
+        } else {
+            object.set(keys.getFirst(), member);
+        }
+        return object.isEmpty() ? MissingNode.getInstance() : object;
+    }
+
+    /** The editable copy of an entry. */
+    private JsonNode entry(String path) {
+        return edited.computeIfAbsent(path, absent -> {
+            Bytes json = layer.entries().get(path);
+            return json == null ? MissingNode.getInstance() : JsonReader.stored(json);
+        });
+    }
+
+    /** Stores a new value as a member of the object that lies above its path, or else as an entry. */
+    private void add(String path, JsonNode value) {
+        for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+            String above = path.substring(0, slash);
+            if (paths.contains(above)) {
+                List<String> members = PropertyNames.keys(path.substring(slash + 1));
+                JsonNode place = entry(above);
+                for (String key : members) {
+                    if (!place.isObject() && !place.isMissingNode()) {
+                        throw conflict(path, above);
+                    }
+                    place = place.path(key);
+                }
+                addUnlessSection(path, place.isMissingNode() ? null : above, value, () -> write(above, members, value));
+                return;
+            }
+        }
+        String below = paths.contains(path) ? path : paths.ceiling(path + '/');
+        boolean isSection = below != null && (below + '/').startsWith(path + '/');
+        addUnlessSection(path, isSection ? below : null, value, () -> write(path, List.of(), value));
+    }
+
+    /** @param section an entry with values below the path. An empty object only says that such a section exists. */
+    private void addUnlessSection(String path, @Nullable String section, JsonNode value, Runnable add) {
+        if (section == null) {
+            add.run();
+        } else if (!value.isObject()) {
+            throw conflict(path, section);
+        }
+    }
+
+    private PlanRefusal conflict(String path, String entry) {
+        return new PlanRefusal(
+                PlanRefusal.Reason.PATH_CONFLICT,
+                "The value " + layer.prefix() + path + " cannot be stored beside the entry " + layer.prefix() + entry
+                        + ". Delete that entry first.");
+    }
+
+    /**
+     * The entries that differ from the stored ones, sorted by path.
+     *
+     * @throws PlanRefusal if a new path is not valid
+     */
+    List<ConfigChange> changes() {
+        List<ConfigChange> changes = new ArrayList<>();
+        edited.forEach((entry, value) -> {
+            Bytes before = layer.entries().get(entry);
+            if (!JsonEquality.same(before == null ? MissingNode.getInstance() : JsonReader.stored(before), value)) {
+                Optional<Bytes> json =
+                        value.isMissingNode() ? Optional.empty() : Optional.of(Bytes.utf8(value.toString()));
+                changes.add(new ConfigChange(keyOf(layer.prefix() + entry), json));
+            }
+        });
+        return changes;
+    }
+
+    /** @throws PlanRefusal if the path is not valid, which can happen when a member of an object or a longer name becomes part of it */
+    public static Key keyOf(String path) {
+        if (Key.ruleBrokenBy(Bytes.utf8(path)).isPresent()) {
+            throw new PlanRefusal(
+                    PlanRefusal.Reason.PATH_CONFLICT,
+                    "The value cannot be stored, because " + Texts.shortened(path, 200) + " is not a valid path.");
+        }
+        return Key.of(path);
+    }
+}

@@ -1,0 +1,295 @@
+package dev.parley.http.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.JsonEquality;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.Property;
+import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Decides which values a promotion copies. It compares what the application gets in each profile, whichever layer supplies a value and
+ * however that layer spells its name, and writes only to the application's own layer of the target profile.
+ */
+public final class Promotion {
+    /** Why a setting is still different after the promotion. */
+    public enum Reason {
+        NOT_SELECTED,
+        SECRET,
+        INHERITED,
+        ONLY_IN_TARGET
+    }
+
+    /**
+     * A setting that the two profiles disagree about. A missing node stands for an absent value.
+     *
+     * @param path where the target layer has or gets the setting
+     * @param targetLayer the layer that supplies the target's value; empty if there is none
+     */
+    public record Difference(String name, String path, JsonNode source, JsonNode target, String targetLayer) {}
+
+    public record Remaining(Difference difference, Reason reason) {}
+
+    public record Result(
+            String layer,
+            List<ConfigChange> changes,
+            List<Difference> promoted,
+            List<Remaining> remaining,
+            List<PlanWarning> warnings) {}
+
+    /** Seals the secrets in a value of one layer for another layer. */
+    public interface Resealer {
+        Bytes reseal(Bytes json, String source, String target);
+    }
+
+    private final String sourceLayer;
+    private final String targetLayer;
+    private final ConfigLayer storedTarget;
+    private final SortedMap<String, NamedSetting> source;
+    private final SortedMap<String, NamedSetting> target;
+    private final SpellingIndex<NamedSetting> sourceSpellings;
+    private final SpellingIndex<NamedSetting> targetSpellings;
+    private final Set<String> selected = new TreeSet<>();
+
+    /** The selected sections. The empty name stands for everything. */
+    private final Set<String> sections = new HashSet<>();
+
+    /**
+     * @param sourceStack the layers of the source profile, weakest first; the last one is the application's own
+     * @throws UnrepresentableConfig if a profile is too large to be read
+     */
+    public Promotion(List<ConfigLayer> sourceStack, List<ConfigLayer> targetStack) {
+        sourceLayer = sourceStack.getLast().prefix();
+        storedTarget = targetStack.getLast();
+        targetLayer = storedTarget.prefix();
+        source = NamedSetting.of(MergedConfig.of(sourceStack).properties());
+        target = NamedSetting.of(MergedConfig.of(targetStack).properties());
+        sourceSpellings = new SpellingIndex<>(source.values(), NamedSetting::name);
+        targetSpellings = new SpellingIndex<>(target.values(), NamedSetting::name);
+    }
+
+    /**
+     * Selects one setting, or what the source layer itself sets in a section.
+     *
+     * @throws PlanRefusal if the source has neither
+     */
+    public void select(String nameOrPath) {
+        String name = source.containsKey(nameOrPath) ? nameOrPath : PropertyNames.of(nameOrPath.replaceFirst("/$", ""));
+        if (source.containsKey(name)) {
+            selected.add(name);
+        } else if (below(source, name).anyMatch(this::isOwn)) {
+            sections.add(name);
+        } else if (!sourceSpellings.named(name).isEmpty()) {
+            selected.add(strongest(sourceSpellings.named(name)).name());
+        } else {
+            boolean isOnlyInTarget =
+                    target.containsKey(name) || below(target, name).findAny().isPresent();
+            throw new PlanRefusal(
+                    PlanRefusal.Reason.UNKNOWN_NAME,
+                    "The layer " + sourceLayer + " has no value or section named " + nameOrPath + "."
+                            + (isOnlyInTarget
+                                    ? " The profile " + profileOf(targetLayer)
+                                            + " still has it, and a promotion deletes nothing."
+                                    : ""));
+        }
+    }
+
+    /** Selects everything that the source layer itself sets, except secrets. */
+    public void selectAll() {
+        sections.add("");
+    }
+
+    private static Stream<NamedSetting> below(SortedMap<String, NamedSetting> settings, String section) {
+        return Stream.of('.', '[')
+                .flatMap(separator ->
+                        settings.subMap(section + separator, section + (char) (separator + 1)).values().stream());
+    }
+
+    private boolean isInSection(String name) {
+        return sections.contains("")
+                || IntStream.range(0, name.length())
+                        .anyMatch(end ->
+                                ".[".indexOf(name.charAt(end)) >= 0 && sections.contains(name.substring(0, end)));
+    }
+
+    private boolean isOwn(NamedSetting setting) {
+        return setting.layer().equals(sourceLayer);
+    }
+
+    private static NamedSetting strongest(Collection<NamedSetting> spellings) {
+        return Collections.max(
+                spellings,
+                Comparator.comparingInt(
+                        setting -> setting.parts().getFirst().source().rank()));
+    }
+
+    /** @throws PlanRefusal if a selected value cannot be stored in the target layer */
+    public Result plan(Resealer resealer) {
+        var editor = new LayerEditor(storedTarget);
+        List<Difference> promoted = new ArrayList<>();
+        List<Remaining> remaining = new ArrayList<>();
+        Set<String> matched = new HashSet<>();
+        for (NamedSetting setting : source.values()) {
+            List<NamedSetting> counterparts = counterparts(setting);
+            targetSpellings.named(setting.name()).forEach(other -> matched.add(other.name()));
+            counterparts.forEach(other -> matched.add(other.name()));
+            if (isEqual(setting, counterparts) || isOverridden(setting)) {
+                continue;
+            }
+            Optional<Reason> reason = reasonToSkip(setting, counterparts);
+            if (reason.isPresent()) {
+                remaining.add(new Remaining(difference(setting, counterparts), reason.get()));
+            } else {
+                requireStillSealed(setting, counterparts);
+                editor.assign(resealed(setting, resealer), target.containsKey(setting.name()));
+                promoted.add(difference(setting, counterparts));
+            }
+        }
+        target.values().stream()
+                .filter(setting -> !matched.contains(setting.name()))
+                .map(setting -> new Difference(
+                        setting.name(),
+                        setting.layer() + setting.path(),
+                        MissingNode.getInstance(),
+                        setting.value(),
+                        setting.layer()))
+                .forEach(difference -> remaining.add(new Remaining(difference, Reason.ONLY_IN_TARGET)));
+        List<ConfigChange> changes = editor.changes();
+        return new Result(
+                targetLayer, changes, changes.isEmpty() ? List.of() : promoted, remaining, warnings(remaining));
+    }
+
+    /** The target's settings from which a program would read this one: its exact name, and the spellings of the strongest layer. */
+    private List<NamedSetting> counterparts(NamedSetting setting) {
+        Set<NamedSetting> spellings = targetSpellings.named(setting.name());
+        if (setting.isList()) {
+            spellings.addAll(targetSpellings.elementsOf(setting.name()));
+        }
+        String layer = spellings.isEmpty() ? "" : strongest(spellings).layer();
+        return spellings.stream()
+                .filter(other -> other.layer().equals(layer) || other.name().equals(setting.name()))
+                .sorted(Comparator.comparing(other -> !other.layer().equals(layer)))
+                .toList();
+    }
+
+    private static boolean isEqual(NamedSetting setting, List<NamedSetting> counterparts) {
+        JsonNode value = setting.value();
+        return !counterparts.isEmpty()
+                && counterparts.stream()
+                        .allMatch(other -> JsonEquality.same(
+                                other.value(),
+                                other.name().equals(setting.name())
+                                        ? value
+                                        : LayerEditor.inTypeOf(other.value(), value)));
+    }
+
+    /** Whether a stronger layer of the source spells the name differently, so that the source's programs do not use this value. */
+    private boolean isOverridden(NamedSetting setting) {
+        return !selected.contains(setting.name())
+                && !strongest(sourceSpellings.named(setting.name())).layer().equals(setting.layer());
+    }
+
+    private Optional<Reason> reasonToSkip(NamedSetting setting, List<NamedSetting> counterparts) {
+        if (selected.contains(setting.name())) {
+            return Optional.empty();
+        }
+        if (setting.isSecret() || counterparts.stream().anyMatch(NamedSetting::isSecret)) {
+            return Optional.of(Reason.SECRET);
+        }
+        if (!isOwn(setting)) {
+            return Optional.of(Reason.INHERITED);
+        }
+        return isInSection(setting.name()) ? Optional.empty() : Optional.of(Reason.NOT_SELECTED);
+    }
+
+    private void requireStillSealed(NamedSetting setting, List<NamedSetting> counterparts) {
+        if (!setting.isSecret() && counterparts.stream().anyMatch(NamedSetting::isSecret)) {
+            throw new PlanRefusal(
+                    PlanRefusal.Reason.WOULD_UNSEAL,
+                    "The value " + setting.name() + " is a secret in " + profileOf(targetLayer) + " but plain text in "
+                            + profileOf(sourceLayer) + ". Store the new value as a secret instead.");
+        }
+    }
+
+    private NamedSetting resealed(NamedSetting setting, Resealer resealer) {
+        return new NamedSetting(
+                setting.name(),
+                setting.parts().stream()
+                        .map(part -> new Property(
+                                part.name(),
+                                resealer.reseal(part.json(), part.source().layer(), targetLayer),
+                                part.source(),
+                                List.of()))
+                        .toList());
+    }
+
+    private Difference difference(NamedSetting setting, List<NamedSetting> counterparts) {
+        if (counterparts.isEmpty()) {
+            return new Difference(
+                    setting.name(), targetLayer + setting.path(), setting.value(), MissingNode.getInstance(), "");
+        }
+        NamedSetting current = counterparts.getFirst();
+        boolean keepsPlace = current.layer().equals(targetLayer) && (current.isList() || !setting.isList());
+        return new Difference(
+                setting.name(),
+                targetLayer + (keepsPlace ? current : setting).path(),
+                setting.value(),
+                keepsPlace || counterparts.size() == 1 ? current.value() : valuesByName(counterparts),
+                current.layer());
+    }
+
+    private static JsonNode valuesByName(List<NamedSetting> settings) {
+        ObjectNode values = JsonNodeFactory.instance.objectNode();
+        settings.forEach(setting -> values.set(setting.name(), setting.value()));
+        return values;
+    }
+
+    /** Whoever promotes a section expects the two profiles to agree on it afterwards. */
+    private List<PlanWarning> warnings(List<Remaining> remaining) {
+        Function<Reason, List<String>> names = reason -> remaining.stream()
+                .filter(item ->
+                        item.reason() == reason && isInSection(item.difference().name()))
+                .map(item -> item.difference().name())
+                .toList();
+        String to = profileOf(targetLayer);
+        return Stream.of(
+                        PlanWarning.about(
+                                PlanWarning.Type.SKIPPED_SECRET,
+                                names.apply(Reason.SECRET),
+                                list -> "skipped " + list + ", because a secret is copied only if you name it"),
+                        PlanWarning.about(
+                                PlanWarning.Type.STAYS_DIFFERENT,
+                                names.apply(Reason.ONLY_IN_TARGET),
+                                list -> "only " + to + " has " + list + "; a promotion deletes nothing"),
+                        PlanWarning.about(
+                                PlanWarning.Type.STAYS_DIFFERENT,
+                                names.apply(Reason.INHERITED),
+                                list -> to + " stays different in " + list + ", which " + profileOf(sourceLayer)
+                                        + " inherits; an inherited value is copied only if you name it"))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static String profileOf(String layer) {
+        return LayerNames.profileOf(layer);
+    }
+}

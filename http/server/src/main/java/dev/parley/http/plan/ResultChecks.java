@@ -1,0 +1,96 @@
+package dev.parley.http.plan;
+
+import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.EntryLeaf;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.message.JsonReader;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The warnings that follow from the result of a change alone, and that every kind of change therefore gets. */
+public final class ResultChecks {
+    private final List<String> emptiedLayers = new ArrayList<>();
+    private final List<String> deletedSecrets = new ArrayList<>();
+    private final List<String> otherSpellings = new ArrayList<>();
+
+    /** The changes of each layer, by its prefix. Changes outside of layers are left out. */
+    public static SortedMap<String, List<ConfigChange>> byLayer(List<ConfigChange> changes) {
+        SortedMap<String, List<ConfigChange>> byLayer = new TreeMap<>();
+        changes.forEach(change -> SealedText.layerOf(change.path().toString())
+                .filter(LayerNames::isLayer)
+                .ifPresent(layer -> byLayer.computeIfAbsent(layer, absent -> new ArrayList<>())
+                        .add(change)));
+        return byLayer;
+    }
+
+    /** @param before the layer without the changes */
+    public void checkLosses(ConfigLayer before, List<ConfigChange> changes) {
+        Map<String, Bytes> after = new HashMap<>(before.entries());
+        Set<Long> writtenNames = new HashSet<>();
+        for (ConfigChange change : changes) {
+            String entry = entryOf(before, change);
+            after.remove(entry);
+            change.json().ifPresent(json -> {
+                after.put(entry, json);
+                leaves(entry, json).forEach(leaf -> writtenNames.add(leaf.name()));
+            });
+        }
+        if (after.isEmpty() && !before.entries().isEmpty()) {
+            emptiedLayers.add(before.prefix());
+        }
+        for (ConfigChange change : changes) {
+            String entry = entryOf(before, change);
+            Bytes former = before.entries().get(entry);
+            if (former != null
+                    && SealedText.occursIn(former)
+                    && leaves(entry, former).stream()
+                            .anyMatch(leaf -> leaf.isSealed() && !writtenNames.contains(leaf.name()))) {
+                deletedSecrets.add(change.path().toString());
+            }
+        }
+    }
+
+    /** @param layer with or without the changes */
+    public void checkSpellings(ConfigLayer layer, List<ConfigChange> changes) {
+        LayerEditor.followers(layer, changes)
+                .forEach(follower -> otherSpellings.add(follower.path().toString()));
+    }
+
+    private static String entryOf(ConfigLayer layer, ConfigChange change) {
+        return change.path().toString().substring(layer.prefix().length());
+    }
+
+    private static List<EntryLeaf> leaves(String entry, Bytes json) {
+        return EntryLeaf.of(entry, JsonReader.stored(json));
+    }
+
+    public List<PlanWarning> warnings() {
+        return Stream.of(
+                        PlanWarning.about(
+                                PlanWarning.Type.EMPTIES_LAYER,
+                                emptiedLayers,
+                                list -> "the change deletes every entry of " + list),
+                        PlanWarning.about(
+                                PlanWarning.Type.DELETES_SECRET,
+                                deletedSecrets,
+                                list -> "the change deletes a secret in " + list),
+                        PlanWarning.about(
+                                PlanWarning.Type.OTHER_SPELLING,
+                                otherSpellings,
+                                list -> "another spelling of a changed name keeps its old value in " + list
+                                        + ", so programs may read either value or fail to start"))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+}
