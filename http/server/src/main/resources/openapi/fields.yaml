@@ -457,11 +457,24 @@ schemas:
   FreezeList:
     items: The freezes
   ReviewRequest:
-    changes: The entries to set or delete; specify either changes or rollback
+    changes: The entries to set or delete; specify changes or rollback, unless there are schemas
     rollback: The entries to revert, without a comment of their own
+    schemas: The schemas of prefixes to attach or delete together with the entries; at most 200
     stages: The stages, if the change is a roll-out
     stop_when: The thresholds at which the roll-out stops
     healthy: The health query of the roll-out
+  SchemaEdit:
+    prefix: The prefix that the schema applies to
+    schema: The new JSON Schema; specify either schema or delete
+    delete: True to delete the schema
+    force: True to attach the schema even if existing values violate it
+  ReviewSchema:
+    prefix: The prefix that the schema applies to
+    schema: The new JSON Schema, until the review is applied or rejected
+    delete: True if the schema is deleted
+    force: True if the schema is attached even if existing values violate it
+    current: The schema that the prefix has now, until the review is applied or rejected
+    current_omitted: True if the current schema is omitted to limit the size of the response
   ReviewChange:
     path: The path of the entry
     value: The new JSON value, until the review is applied or rejected
@@ -485,6 +498,7 @@ schemas:
     rollout: The id of the roll-out that the last approval started
     rollout_state: "The state of that roll-out: running, paused, finished, stopped or aborted. A stopped or aborted roll-out has been reverted."
     changes: The entries to set or delete, if the caller may read all of them
+    schemas: The schemas of prefixes to attach or delete; a list of reviews shows the first 20, without their content
   ReviewList:
     items: The reviews, newest first
   Application:

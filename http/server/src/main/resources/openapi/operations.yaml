@@ -144,13 +144,13 @@ configuration:
   GET /v1/config-watch:
     {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, readable, client, read], headers: [Parley-Client], answer headers: [Parley-Filtered], 200: ConfigChanges}
   PUT /v1/config-schemas/<prefix>:
-    {id: putConfigSchema, does: Attach a JSON Schema, ask: /v1/config-schemas/db/port, query: [force, timeout, emergency], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
+    {id: putConfigSchema, does: Attach a JSON Schema, needs: "The user needs `manage config` on the prefix, or `write schema` and `read config`.", ask: /v1/config-schemas/db/port, query: [force, timeout, emergency], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
   GET /v1/config-schemas/<prefix>:
     {id: getConfigSchema, does: Show a schema, ask: /v1/config-schemas/db/port, query: [read], 200: json}
   GET /v1/config-schemas:
     {id: listConfigSchemas, does: List the schemas, query: [read], 200: ConfigSchemaList}
   DELETE /v1/config-schemas/<prefix>:
-    {id: deleteConfigSchema, does: Delete a schema, ask: /v1/config-schemas/db/port, query: [timeout, emergency], 204: none}
+    {id: deleteConfigSchema, does: Delete a schema, needs: "The user needs `manage config` or `write schema` on the prefix.", ask: /v1/config-schemas/db/port, query: [timeout, emergency], 204: none}
   POST /v1/config-acks:
     {id: reportConfig, does: Report which revision a client runs, query: [timeout], body: Report, example: {client: web-1, prefix: db/, revision: 1, status: applied}, 200: Report, 201: Report}
   GET /v1/config-acks:
@@ -190,7 +190,7 @@ protections and reviews:
   GET /v1/config-protections:
     {id: listProtections, does: List the protections, query: [read], 200: ProtectionList}
   POST /v1/config-reviews:
-    {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path.", query: [quorum, timeout, unseal], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
+    {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path, and `write schema` or `manage config` for every schema.", query: [quorum, timeout, unseal], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
   GET /v1/config-reviews:
     {id: listReviews, does: List the reviews, query: [state, read], 200: ReviewList}
   GET /v1/config-reviews/<id>:

@@ -257,9 +257,11 @@ schemas:
   ProtectionList: {revision: integer, items: [Protection], (filtered): boolean}
   Freeze: {(profile): text, (prefix): text, comment: text, author: text, at: time}
   FreezeList: {revision: integer, items: [Freeze], (filtered): boolean}
-  ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer}
+  ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (schemas): [SchemaEdit], (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer}
+  SchemaEdit: {prefix: text, (schema): json, (delete): boolean, (force): boolean}
+  ReviewSchema: {prefix: text, (schema): json, (delete): boolean, (force): boolean, (current): json, (current_omitted): boolean}
   ReviewChange: {path: text, (value): json, (delete): boolean, (current): json, (current_omitted): boolean}
-  Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (rollout_state): text, (changes): [ReviewChange], (targets): TargetList}
+  Review: {id: text, state: text, author: text, at: time, comment: text, paths: [text], count: integer, approved_by: [text], approvals_missing: integer, approver_roles: [text], may_approve: boolean, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (reason): text, (rejected_by): text, (revision): integer, (rollout): text, (rollout_state): text, (changes): [ReviewChange], (schemas): [ReviewSchema], (targets): TargetList}
   ReviewList: {revision: integer, items: [Review], (filtered): boolean}
 
   RestartIntensity: {(restarts): integer, (within): duration}

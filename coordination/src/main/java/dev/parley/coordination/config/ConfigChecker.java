@@ -17,6 +17,7 @@ import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -100,8 +102,22 @@ public final class ConfigChecker {
      * @param mayOpen whether the recipient of the result may open the secrets of a layer
      */
     public List<Fault> faults(MapView view, long revision, List<ConfigChange> changes, Predicate<String> mayOpen) {
-        List<Attached> attached = ConfigSchemas.all(view, revision).stream()
-                .map(schema -> new Attached(new SchemaScope(schema.prefix()), schema.json()))
+        return faults(view, revision, changes, List.of(), mayOpen);
+    }
+
+    /** @param edits changes of the schemas that take effect together with the values */
+    public List<Fault> faults(
+            MapView view,
+            long revision,
+            List<ConfigChange> changes,
+            List<SchemaEdit> edits,
+            Predicate<String> mayOpen) {
+        Map<Key, Bytes> byPrefix = new TreeMap<>();
+        ConfigSchemas.all(view, revision).forEach(schema -> byPrefix.put(schema.prefix(), schema.json()));
+        edits.forEach(edit -> edit.json()
+                .ifPresentOrElse(json -> byPrefix.put(edit.prefix(), json), () -> byPrefix.remove(edit.prefix())));
+        List<Attached> attached = byPrefix.entrySet().stream()
+                .map(schema -> new Attached(new SchemaScope(schema.getKey()), schema.getValue()))
                 .toList();
         List<Fault> faults = new ArrayList<>();
         for (ConfigChange change : changes) {

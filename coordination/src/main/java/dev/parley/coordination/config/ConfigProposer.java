@@ -7,6 +7,7 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
+import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.data.Key;
@@ -59,6 +60,7 @@ public final class ConfigProposer {
     private final MemberRevisions members;
     private final String node;
     private final ConfigNotifier notifier;
+    private final List<SchemaEdit> assumedSchemas;
 
     public ConfigProposer(
             Replica replica,
@@ -67,6 +69,18 @@ public final class ConfigProposer {
             MemberRevisions members,
             String node,
             ConfigNotifier notifier) {
+        this(replica, checker, nanos, members, node, notifier, List.of());
+    }
+
+    private ConfigProposer(
+            Replica replica,
+            ConfigChecker checker,
+            LongSupplier nanos,
+            MemberRevisions members,
+            String node,
+            ConfigNotifier notifier,
+            List<SchemaEdit> assumedSchemas) {
+        this.assumedSchemas = assumedSchemas;
         this.replica = replica;
         this.checker = checker;
         this.nanos = nanos;
@@ -77,7 +91,12 @@ public final class ConfigProposer {
 
     /** The same proposer, submitting through another view of the replica, such as that of one user. */
     public ConfigProposer on(Replica other) {
-        return new ConfigProposer(other, checker, nanos, members, node, notifier);
+        return new ConfigProposer(other, checker, nanos, members, node, notifier, assumedSchemas);
+    }
+
+    /** The same proposer, checking values against the schemas as they will be after these changes. */
+    public ConfigProposer assuming(List<SchemaEdit> schemas) {
+        return new ConfigProposer(replica, checker, nanos, members, node, notifier, schemas);
     }
 
     /** Whether a member has applied a revision, by asking that member. */
@@ -238,7 +257,7 @@ public final class ConfigProposer {
         return replica.view()
                 .map(newest -> {
                     try (StateView view = newest) {
-                        return checker.faults(view, view.position().revision(), changes, mayOpen);
+                        return checker.faults(view, view.position().revision(), changes, assumedSchemas, mayOpen);
                     }
                 })
                 .orElse(List.of()); // without a state nobody can vote here either

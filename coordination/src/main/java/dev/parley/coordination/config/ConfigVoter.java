@@ -14,6 +14,7 @@ import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
+import dev.parley.store.view.Reviews;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -130,7 +131,9 @@ public final class ConfigVoter implements AutoCloseable {
 
     private void vote(StateView view, ConfigProposal proposal) {
         // Users without access to secrets can see votes, so only the proposer checks the content of a secret.
-        List<Fault> faults = judge.faults(view, view.position().revision(), proposal.changes(), layer -> false);
+        long revision = view.position().revision();
+        List<Fault> faults = judge.faults(
+                view, revision, proposal.changes(), Reviews.schemasOf(view, revision, proposal), layer -> false);
         String reason = faults.stream()
                 .map(fault -> fault.path() + ": " + fault.rule())
                 .distinct()

@@ -52,6 +52,7 @@ final class RecordCodec {
             Map.entry(ProtectedScope.class, ProtectedScope::read),
             Map.entry(ProtectedScope.Selection.class, ProtectedScope.Selection::read),
             Map.entry(ProtectionPolicy.class, ProtectionPolicy::read),
+            Map.entry(ReviewedChange.class, ReviewedChange::read),
             Map.entry(Census.class, Census::read),
             Map.entry(InstanceReport.class, InstanceReport::read),
             Map.entry(HookScope.class, HookScope::read),
@@ -134,6 +135,7 @@ final class RecordCodec {
             case ProtectedScope.Selection selection -> selection.writeTo(out);
             case ProtectionPolicy policy -> policy.writeTo(out);
             case RolloutPlan plan -> plan.writeTo(out);
+            case ReviewedChange change -> change.writeTo(out);
             case Census census -> census.writeTo(out);
             case InstanceReport report -> report.writeTo(out);
             case HookScope scope -> scope.writeTo(out);

@@ -27,9 +27,34 @@ public sealed interface ReviewCommand extends Command.ClientCommand {
     }
 
     /**
+     * Opens a review that becomes outdated when its effect changes, and not whenever one of its layers does.
+     *
+     * @param outdatedReview a review whose effect has changed, which may be closed to make room; 0 if the node knows of none
+     */
+    @StoredAs(180)
+    record OpenReviewOfEffect(ReviewedChange change, long outdatedReview) implements ReviewCommand {
+
+        public OpenReviewOfEffect {
+            if (change.effect().isEmpty()) {
+                throw new IllegalArgumentException("the change has no effect to compare");
+            }
+        }
+
+        @Override
+        public Precondition precondition() {
+            return change.entries().map(ProposeChecked::precondition).orElse(Precondition.NONE);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_PLANS;
+        }
+    }
+
+    /**
      * Approves a review. The last required approval also proposes the change.
      *
-     * @param checkedRevision the revision at which the change satisfied the applications' schemas; 0 if it was not checked
+     * @param checkedRevision the revision at which the change satisfied the schemas and still had its effect; 0 if it was not checked
      * @param timeoutMillis how long the members have to vote
      */
     @StoredAs(159)

@@ -1,26 +1,29 @@
 package dev.parley.store.config;
 
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
-import dev.parley.store.access.Rights;
 import dev.parley.store.access.Verb;
+import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProtectionPolicy;
+import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.Access;
-import dev.parley.store.view.CommandNeeds;
+import dev.parley.store.view.ApplicationSchemas;
+import dev.parley.store.view.ConfigSchemas;
 import dev.parley.store.view.Review;
+import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +37,7 @@ public final class ReviewCheck {
     private final MapView view;
     private final long revision;
     private final Review review;
-    private final ProposeChecked change;
+    private final ReviewedChange change;
     private final List<Key> paths;
     private final List<ProtectionPolicy> policies;
     private final Map<String, Boolean> mayWriteByUser = new HashMap<>();
@@ -44,8 +47,10 @@ public final class ReviewCheck {
         this.revision = revision;
         this.review = review;
         this.change = Reviews.change(view, revision, review);
-        this.paths = change.proposal().paths();
-        List<ProtectionPolicy> required = ProtectionCheck.ofPaths(view, revision, paths).policies().stream()
+        this.paths = change.paths();
+        List<ProtectionPolicy> required = Stream.concat(
+                        ProtectionCheck.ofPaths(view, revision, paths).policies().stream(),
+                        change.schemas().isEmpty() ? Stream.empty() : schemaProtections().policies().stream())
                 .filter(policy -> policy.approvals() > 0)
                 .toList();
         this.policies = required.isEmpty() ? List.of(ONE_APPROVAL) : required;
@@ -55,7 +60,7 @@ public final class ReviewCheck {
         return review;
     }
 
-    public ProposeChecked change() {
+    public ReviewedChange change() {
         return change;
     }
 
@@ -63,19 +68,62 @@ public final class ReviewCheck {
         return paths;
     }
 
-    /** Why the change can no longer be made as it was requested; empty if it can. */
+    private ProtectionCheck schemaProtections() {
+        return ProtectionCheck.ofSchemas(view, revision, change.schemaPrefixes());
+    }
+
+    /** Why the change can no longer be made as it was requested. Whether its effect has changed is for the node to find out. */
     public Optional<Outcome.ReviewOutdated> outdated() {
-        List<KeyRange> layers =
-                paths.stream().map(ReviewCheck::layerOrPath).distinct().toList();
-        if (UnchangedCheck.refusal(view, revision, layers, review.id())
-                .or(() -> change.unchanged().flatMap(condition -> UnchangedCheck.refusal(view, revision, condition)))
-                .isPresent()) {
+        if (change.entries().filter(this::isConditionBroken).isPresent()) {
             return Optional.of(new Outcome.ReviewOutdated(review.id(), false));
         }
-        List<Need> needs = new CommandNeeds(view, revision, review.author()).of(change);
-        return has(review.author(), needs.stream())
+        var author = new ReviewNeeds(view, revision, review.author());
+        return author.toOpen(change).stream().allMatch(author.permissions())
                 ? Optional.empty()
                 : Optional.of(new Outcome.ReviewOutdated(review.id(), true));
+    }
+
+    private boolean isConditionBroken(ProposeChecked entries) {
+        if (change.effect().isPresent()) {
+            return !entries.precondition().equals(Command.Precondition.NONE)
+                    && isWrittenAfter(review.id(), paths.stream().map(KeyRange::single));
+        }
+        return isWrittenAfter(review.id(), paths.stream().map(ReviewCheck::layerOrPath))
+                || entries.unchanged()
+                        .flatMap(condition -> UnchangedCheck.refusal(view, revision, condition))
+                        .isPresent();
+    }
+
+    private boolean isWrittenAfter(long since, Stream<KeyRange> ranges) {
+        return UnchangedCheck.refusal(view, revision, ranges.distinct().toList(), since)
+                .isPresent();
+    }
+
+    /** Whether something on which the effect depends has changed since a node computed it at a revision. */
+    public boolean isEffectOvertaken(long checkedRevision) {
+        List<KeyRange> outsideLayers = paths.stream()
+                .filter(path -> ApplicationSchemas.applicationOf(path).isEmpty())
+                .map(KeyRange::single)
+                .toList();
+        return ApplicationSchemas.haveReadersChanged(view, change.changes(), checkedRevision)
+                || (!change.schemas().isEmpty() && ConfigSchemas.revision(view) > checkedRevision)
+                || (!outsideLayers.isEmpty() && isWrittenAfter(checkedRevision, outsideLayers.stream()));
+    }
+
+    /** Asks the node to check again, if its check of the effect and of the values under new schemas no longer says anything. */
+    public Optional<Outcome> checkRefusal(long checkedRevision) {
+        boolean isOvertaken = change.effect().isPresent()
+                && (isEffectOvertaken(checkedRevision)
+                        || change.schemas().stream()
+                                .filter(schema -> schema.json().isPresent())
+                                .anyMatch(schema ->
+                                        NewerValues.underSchema(view, revision, schema.prefix(), checkedRevision)));
+        return isOvertaken ? Optional.of(ApplicationSchemas.CHECK_OUTDATED) : Optional.empty();
+    }
+
+    /** Why a freeze keeps the schemas from being changed. */
+    public Optional<Outcome> schemaFreezeRefusal() {
+        return schemaProtections().freezeRefusal();
     }
 
     private static KeyRange layerOrPath(Key path) {
@@ -150,7 +198,10 @@ public final class ReviewCheck {
     Optional<Outcome> commitRefusal(List<String> users) {
         return missingApprovals(users) > 0
                 ? Optional.of(new Outcome.Superseded("The approvers' roles or the protections changed during the vote"))
-                : outdated().map(Outcome.class::cast);
+                : outdated()
+                        .map(Outcome.class::cast)
+                        .or(this::schemaFreezeRefusal)
+                        .or(() -> review.isSubmitted(view) ? checkRefusal(review.proposal()) : Optional.empty());
     }
 
     private boolean isEnforced() {
@@ -167,11 +218,7 @@ public final class ReviewCheck {
     }
 
     private boolean may(String user, Verb verb) {
-        return has(user, paths.stream().map(path -> Need.of(verb, AccessKind.CONFIG, path)));
-    }
-
-    private boolean has(String user, Stream<Need> needs) {
-        Rights rights = Access.rights(view, user, revision);
-        return needs.allMatch(need -> rights.missing(need).isEmpty());
+        Predicate<Need> may = new ReviewNeeds(view, revision, user).permissions();
+        return ReviewNeeds.toAccess(change, verb, may).stream().allMatch(may);
     }
 }

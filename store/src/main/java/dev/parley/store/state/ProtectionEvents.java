@@ -1,13 +1,14 @@
 package dev.parley.store.state;
 
-import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ProtectedScope;
+import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.data.Key;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterEvents.Field;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.Review;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Adds the cluster events about protections, freezes, reviews and emergencies. */
 final class ProtectionEvents {
@@ -27,12 +28,15 @@ final class ProtectionEvents {
 
     /** @param user who opened, approved or rejected the review */
     static void aboutReview(
-            BatchContext run, String name, Review review, ConfigCommand.Propose change, String user, String reason) {
+            BatchContext run, String name, Review review, ReviewedChange change, String user, String reason) {
         ConfigEvents.add(
                 run,
                 name,
-                ConfigEvents.touching(change.paths()),
-                summary(change.paths()),
+                ConfigEvents.touching(change.paths()).or(hook -> change.schemaPrefixes().stream()
+                        .map(Key::toString)
+                        .anyMatch(hook::overlapsPrefix)),
+                summary(Stream.concat(change.paths().stream(), change.schemaPrefixes().stream())
+                        .toList()),
                 new Field("review", Long.toString(review.id())),
                 new Field("author", review.author()),
                 new Field("user", user),

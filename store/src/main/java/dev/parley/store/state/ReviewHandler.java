@@ -1,11 +1,12 @@
 package dev.parley.store.state;
 
-import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewCommand;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.WithCensus;
 import dev.parley.store.config.ProtectionCheck;
@@ -41,16 +42,17 @@ final class ReviewHandler {
         String user = submission.user();
         Optional<Census> census = WithCensus.of(submission).map(WithCensus::census);
         return switch (command) {
-            case ReviewCommand.OpenReview(ProposeChecked change) ->
-                openingRefusal(run, change, census)
-                        .or(() -> makeRoom(run, user))
-                        .orElseGet(() -> open(run, user, change, census));
+            case ReviewCommand.OpenReview(ProposeChecked entries) ->
+                tryOpen(run, user, ReviewedChange.of(entries), census, 0);
+            case ReviewCommand.OpenReviewOfEffect(ReviewedChange change, long outdated) ->
+                tryOpen(run, user, change, census, outdated);
             case ReviewCommand.ApproveReview approve ->
                 withReview(run, approve.review(), check -> check.approvalRefusal(user)
+                        .or(() -> check.checkRefusal(approve.checkedRevision()))
                         .orElseGet(() -> approve(run, submission, check, approve)));
             case ReviewCommand.RejectReview(long id, String reason) ->
                 withReview(run, id, check -> check.rejectionRefusal(user)
-                        .orElseGet(() -> reject(run, check, submission.author(), reason)));
+                        .orElseGet(() -> reject(run, check, submission.author(), run.commentOr(reason))));
         };
     }
 
@@ -61,10 +63,21 @@ final class ReviewHandler {
     }
 
     /** A review cannot be edited, so a change that would fail after its approval is refused now. A freeze may be over by then. */
-    private static Optional<Outcome> openingRefusal(BatchContext run, ProposeChecked change, Optional<Census> census) {
+    private static Outcome tryOpen(
+            BatchContext run, String author, ReviewedChange change, Optional<Census> census, long outdatedReview) {
         if (!run.enforcesRights()) {
-            return Optional.of(new Outcome.NotEnforced());
+            return new Outcome.NotEnforced();
         }
+        return change.entries()
+                .flatMap(entries -> entriesRefusal(run, entries, census))
+                .or(() -> SchemaHandler.refusal(run, change.schemas()))
+                .or(() -> SchemaHandler.rolloutInTheWay(run, change.schemas()))
+                .or(() -> Reviews.fullLimit(run.map(), run.revision(), author)
+                        .flatMap(limit -> makeRoom(run, limit, outdatedReview)))
+                .orElseGet(() -> open(run, author, change.withComment(run.commentOr(change.comment())), census));
+    }
+
+    private static Optional<Outcome> entriesRefusal(BatchContext run, ProposeChecked change, Optional<Census> census) {
         Propose proposal = change.proposal();
         int voters = Members.all(run.map()).size();
         if (proposal.quorum().of(voters) > voters) {
@@ -82,38 +95,28 @@ final class ReviewHandler {
     }
 
     /** At a limit of open reviews, closes the oldest outdated one. Returns a refusal if none is outdated. */
-    private static Optional<Outcome> makeRoom(BatchContext run, String author) {
-        List<Review> open = Reviews.all(run.map(), run.revision()).stream()
-                .filter(review -> !review.isClosed())
-                .toList();
-        List<Review> own =
-                open.stream().filter(review -> review.author().equals(author)).toList();
-        if (own.size() >= Limits.REVIEWS_OPEN_PER_AUTHOR_MAX) {
-            return closeOutdated(run, own, "open-reviews-per-author");
-        }
-        return open.size() >= Limits.REVIEWS_OPEN_MAX ? closeOutdated(run, open, "open-reviews") : Optional.empty();
-    }
-
-    private static Optional<Outcome> closeOutdated(BatchContext run, List<Review> reviews, String limit) {
-        for (Review review : reviews) {
+    private static Optional<Outcome> makeRoom(BatchContext run, Reviews.FullLimit limit, long outdatedReview) {
+        for (Review review : limit.reviews()) {
             var check = new ReviewCheck(run.map(), run.revision(), review);
-            if (review.awaitsDecision(run.map()) && check.outdated().isPresent()) {
+            if (review.awaitsDecision(run.map())
+                    && (review.id() == outdatedReview || check.outdated().isPresent())) {
                 run.commit(
                         "", close(run, review.withStatus(new Review.Status.Rejected("", "The review was outdated."))));
                 return Optional.empty();
             }
         }
-        return Optional.of(new Outcome.LimitReached(limit, reviews.size()));
+        return Optional.of(
+                new Outcome.LimitReached(limit.name(), limit.reviews().size()));
     }
 
-    private static Outcome open(BatchContext run, String author, ProposeChecked change, Optional<Census> census) {
+    private static Outcome open(BatchContext run, String author, ReviewedChange change, Optional<Census> census) {
         var review = new Review(run.nextRevision(), author, run.atMillis(), List.of(), 0, new Review.Status.Open());
         List<Change> written = new ArrayList<>(forgetOldest(run));
         census.ifPresent(taken -> RolloutPart.CENSUS.write(run.map(), review.id(), taken.withoutSamples()::writeTo));
         written.add(put(run, review));
         written.add(put(run, Reviews.changeKeyOf(review.id()), Reviews.encode(change)));
         run.commit(author, written);
-        ProtectionEvents.aboutReview(run, "review_opened", review, change.proposal(), author, "");
+        ProtectionEvents.aboutReview(run, "review_opened", review, change, author, "");
         return new Outcome.ReviewStored(review.id());
     }
 
@@ -139,29 +142,54 @@ final class ReviewHandler {
         if (approvers.size() > Limits.APPROVALS_PER_REVIEW_MAX) {
             return new Outcome.LimitReached("approvals", Limits.APPROVALS_PER_REVIEW_MAX);
         }
-        ProposeChecked change = check.change();
+        ReviewedChange change = check.change();
         if (check.missingApprovals(approvers) == 0) {
-            return ConfigHandler.propose(
-                    run,
-                    submission,
-                    copy(change.proposal(), change.proposal().changes(), approve.timeoutMillis()),
-                    change.plan(),
-                    change.unchanged(),
-                    approve.checkedRevision() > 0 ? approve.checkedRevision() : ConfigHandler.NEVER_CHECKED,
-                    Optional.of(new Clearance(review.author(), review.id(), approvers, Optional.empty())));
+            return SchemaHandler.refusal(run, change.schemas())
+                    .or(() -> SchemaHandler.rolloutInTheWay(run, change.schemas()))
+                    .orElseGet(() -> submit(run, submission, check, approve, approvers));
         }
         if (!review.approvers().contains(user)) {
             run.commit(user, List.of(put(run, review.withApprovers(approvers))));
-            ProtectionEvents.aboutReview(run, "review_approved", review, change.proposal(), user, "");
+            ProtectionEvents.aboutReview(run, "review_approved", review, change, user, "");
         }
         return new Outcome.ReviewStored(review.id());
+    }
+
+    /** The members vote on values, so schemas alone are stored at once, as they are without a review. */
+    private static Outcome submit(
+            BatchContext run,
+            Submission submission,
+            ReviewCheck check,
+            ReviewCommand.ApproveReview approve,
+            List<String> approvers) {
+        Review review = check.review();
+        ProposeChecked entries = check.change().toPropose().orElse(null);
+        if (entries == null) {
+            return check.schemaFreezeRefusal().orElseGet(() -> {
+                run.commit(review.author(), apply(run, review, approvers));
+                return new Outcome.ReviewStored(review.id());
+            });
+        }
+        Propose stored = entries.proposal();
+        return ConfigHandler.propose(
+                run,
+                submission,
+                new Propose(
+                        stored.changes(),
+                        stored.quorum(),
+                        stored.precondition(),
+                        stored.comment(),
+                        approve.timeoutMillis()),
+                entries.plan(),
+                entries.unchanged(),
+                approve.checkedRevision() > 0 ? approve.checkedRevision() : ConfigHandler.NEVER_CHECKED,
+                Optional.of(new Clearance(review.author(), review.id(), approvers, Optional.empty())));
     }
 
     private static Outcome reject(BatchContext run, ReviewCheck check, String user, String reason) {
         Review rejected = check.review().withStatus(new Review.Status.Rejected(user, reason));
         run.commit(user, close(run, rejected));
-        ProtectionEvents.aboutReview(
-                run, "review_rejected", rejected, check.change().proposal(), user, reason);
+        ProtectionEvents.aboutReview(run, "review_rejected", rejected, check.change(), user, reason);
         return new Outcome.ReviewStored(rejected.id());
     }
 
@@ -174,16 +202,38 @@ final class ReviewHandler {
 
     /** Closes the review of a proposal that the next revision commits, if it has one. Returns what this adds to that revision. */
     static List<Change> committed(BatchContext run, ConfigProposal proposal) {
-        Optional<Review> review = reviewOf(run, proposal.clearance());
-        if (review.isEmpty()) {
-            return List.of();
-        }
-        List<String> approvers = proposal.clearance().orElseThrow().approvers();
-        Review applied =
-                review.get().withApprovers(approvers).withStatus(new Review.Status.Applied(run.nextRevision()));
-        Propose change = Reviews.change(run.map(), run.revision(), applied).proposal();
+        return reviewOf(run, proposal.clearance())
+                .map(review ->
+                        apply(run, review, proposal.clearance().orElseThrow().approvers()))
+                .orElse(List.of());
+    }
+
+    /** Changes the schemas and closes the review, as of the next revision. A roll-out can be reverted, so it deletes no schema yet. */
+    private static List<Change> apply(BatchContext run, Review review, List<String> approvers) {
+        Review applied = review.withApprovers(approvers).withStatus(new Review.Status.Applied(run.nextRevision()));
+        ReviewedChange change = Reviews.change(run.map(), run.revision(), applied);
         ProtectionEvents.aboutReview(run, "review_approved", applied, change, approvers.getLast(), "");
-        return close(run, applied);
+        List<Change> written = new ArrayList<>(close(run, applied));
+        written.addAll(SchemaHandler.write(
+                run,
+                change.schemas().stream()
+                        .filter(schema ->
+                                schema.json().isPresent() || change.plan().isEmpty())
+                        .toList()));
+        return written;
+    }
+
+    /** Deletes the schemas that the review of a finished roll-out deletes, unless they were changed since. Returns what this adds. */
+    static List<Change> rolloutFinished(BatchContext run, Rollout rollout) {
+        List<SchemaEdit> deletions = reviewOf(run, rollout.clearance()).stream()
+                .flatMap(review -> Reviews.change(run.map(), run.revision(), review).schemas().stream())
+                .filter(schema -> schema.json().isEmpty())
+                .filter(schema -> {
+                    long stored = SchemaHandler.revision(run, schema.prefix());
+                    return stored > 0 && stored < rollout.id();
+                })
+                .toList();
+        return SchemaHandler.write(run, deletions);
     }
 
     /** A review can be kept for longer than its roll-out, and must still say how that ended. */
@@ -202,18 +252,10 @@ final class ReviewHandler {
                 .flatMap(clearance -> Reviews.find(run.map(), run.revision(), clearance.review()));
     }
 
-    /** Drops the values, because a review may have been rejected for containing a secret in plain text. */
     static List<Change> close(BatchContext run, Review closed) {
-        ProposeChecked change = Reviews.change(run.map(), run.revision(), closed);
-        List<ConfigChange> paths = change.proposal().changes().stream()
-                .map(ConfigChange::withoutValue)
-                .toList();
-        var summary = new ProposeChecked(copy(change.proposal(), paths, 0), change.plan(), Optional.empty(), 0);
+        ReviewedChange summary =
+                Reviews.change(run.map(), run.revision(), closed).withoutValues();
         return List.of(put(run, closed), put(run, Reviews.changeKeyOf(closed.id()), Reviews.encode(summary)));
-    }
-
-    private static Propose copy(Propose proposal, List<ConfigChange> changes, long timeoutMillis) {
-        return new Propose(changes, proposal.quorum(), proposal.precondition(), proposal.comment(), timeoutMillis);
     }
 
     static Change put(BatchContext run, Review review) {

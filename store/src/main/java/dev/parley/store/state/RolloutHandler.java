@@ -27,6 +27,7 @@ import dev.parley.store.rollout.PathTrail.Running;
 import dev.parley.store.rollout.PathTrail.Step;
 import dev.parley.store.rollout.QueryVerdict;
 import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ClusterEvents.Field;
@@ -216,10 +217,10 @@ final class RolloutHandler {
             extendStage(run, rollout, rollout.due() - ClusterClock.ageMillis(run.map())); // only stores the acceptance
         }
         switch (steer.wish()) {
-            case PAUSE -> pause(run, rollout, Optional.of(PauseCause.OPERATOR), steer.reason());
+            case PAUSE -> pause(run, rollout, Optional.of(PauseCause.OPERATOR), run.commentOr(steer.reason()));
             case CONTINUE -> goOn(run, rollout);
-            case FINISH -> finish(run, rollout, steer.reason());
-            case ABORT -> takeBack(run, rollout, State.ABORTED, steer.reason());
+            case FINISH -> finish(run, rollout, run.commentOr(steer.reason()));
+            case ABORT -> takeBack(run, rollout, State.ABORTED, run.commentOr(steer.reason()));
         }
         return new Outcome.Acknowledged();
     }
@@ -362,6 +363,10 @@ final class RolloutHandler {
             }
         }
         written.addAll(putTrails(run, rollout, PathTrail::adopt));
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_PLANS) {
+            ApplicationSchemas.recordFinish(run.map(), rollout.paths(), run.nextRevision());
+            written.addAll(ReviewHandler.rolloutFinished(run, rollout));
+        }
         end(run, rollout, State.FINISHED, reason, written);
     }
 

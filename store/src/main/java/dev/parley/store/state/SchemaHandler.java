@@ -4,7 +4,8 @@ import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand.DeleteSchema;
 import dev.parley.store.command.ConfigCommand.PutSchema;
 import dev.parley.store.command.Outcome;
-import dev.parley.store.config.SchemaScope;
+import dev.parley.store.command.SchemaEdit;
+import dev.parley.store.config.NewerValues;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -13,7 +14,6 @@ import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigSchemas;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,13 +40,12 @@ final class SchemaHandler {
         if (changed.isPresent()) {
             return changed.get();
         }
-        run.put(Keyspace.CONFIG_SCHEMA, put.prefix(), "application/json", put.json());
-        changed(run, author, put.prefix());
+        run.commit(author, write(run, List.of(new SchemaEdit(put.prefix(), Optional.of(put.json()), false))));
         return new Outcome.SchemaStored(run.revision(), isNew);
     }
 
     /** 0 when there is none. */
-    private static long revision(BatchContext run, Key prefix) {
+    static long revision(BatchContext run, Key prefix) {
         return run.map()
                 .liveAt(Keyspace.CONFIG_SCHEMA, prefix, run.revision())
                 .map(Version.Live::modRevision)
@@ -54,23 +53,14 @@ final class SchemaHandler {
     }
 
     private static boolean isNewerThan(BatchContext run, PutSchema put) {
-        if (!run.hasApplicationSchemas()) {
-            return isNewerThan(
-                    run, put, Keyspace.CONFIG, KeyRange.prefix(put.prefix().bytes()));
-        }
-        KeyRange range = new SchemaScope(put.prefix()).range();
-        return isNewerThan(run, put, Keyspace.CONFIG, range) || isNewerThan(run, put, Keyspace.CONFIG_TRAIL, range);
-    }
-
-    private static boolean isNewerThan(BatchContext run, PutSchema put, Keyspace keyspace, KeyRange range) {
-        List<Key> newer = new ArrayList<>(1);
-        run.map().scan(keyspace, range, run.revision(), false, (path, live) -> {
-            if (live.modRevision() > put.judgedRevision()) {
-                newer.add(path);
-            }
-            return newer.isEmpty();
-        });
-        return !newer.isEmpty();
+        return run.hasApplicationSchemas()
+                ? NewerValues.underSchema(run.map(), run.revision(), put.prefix(), put.judgedRevision())
+                : NewerValues.inRange(
+                        run.map(),
+                        run.revision(),
+                        Keyspace.CONFIG,
+                        KeyRange.prefix(put.prefix().bytes()),
+                        put.judgedRevision());
     }
 
     static Outcome delete(BatchContext run, String author, DeleteSchema delete, Precondition precondition) {
@@ -82,13 +72,53 @@ final class SchemaHandler {
         if (former == 0) {
             return new Outcome.SchemaUnknown(delete.prefix());
         }
-        run.map().put(Keyspace.CONFIG_SCHEMA, delete.prefix(), new Version.Tombstone(run.nextRevision()));
-        changed(run, author, delete.prefix());
+        run.commit(author, write(run, List.of(new SchemaEdit(delete.prefix(), Optional.empty(), false))));
         return new Outcome.Acknowledged();
     }
 
-    private static void changed(BatchContext run, String author, Key prefix) {
-        SystemKeys.putNumber(run.map(), SystemKeys.SCHEMA_REVISION, run.nextRevision());
-        run.commit(author, List.of(new Change(Keyspace.CONFIG_SCHEMA, prefix)));
+    /** Why the schemas of a review cannot be changed now, apart from the values that they must accept. */
+    static Optional<Outcome> refusal(BatchContext run, List<SchemaEdit> edits) {
+        long added = 0;
+        for (SchemaEdit edit : edits) {
+            boolean exists = revision(run, edit.prefix()) > 0;
+            if (edit.json().isEmpty() && !exists) {
+                return Optional.of(new Outcome.SchemaUnknown(edit.prefix()));
+            }
+            added += exists ? 0 : 1;
+        }
+        return added > 0 && ConfigSchemas.all(run.map(), run.revision()).size() + added > Limits.SCHEMAS_MAX
+                ? Optional.of(new Outcome.LimitReached("schemas", Limits.SCHEMAS_MAX))
+                : Optional.empty();
+    }
+
+    /** The values of a running roll-out were checked against the schemas at its start. */
+    static Optional<Outcome> rolloutInTheWay(BatchContext run, List<SchemaEdit> edits) {
+        return edits.stream()
+                .filter(edit -> edit.json().isPresent())
+                .flatMap(edit ->
+                        ConfigPaths.rolloutIn(
+                                run.map(),
+                                run.revision(),
+                                KeyRange.prefix(edit.prefix().bytes()))
+                                .stream())
+                .findFirst();
+    }
+
+    /** Changes schemas as of the next revision. Returns what this adds to that revision. */
+    static List<Change> write(BatchContext run, List<SchemaEdit> edits) {
+        for (SchemaEdit edit : edits) {
+            edit.json()
+                    .ifPresentOrElse(
+                            json -> run.put(Keyspace.CONFIG_SCHEMA, edit.prefix(), "application/json", json),
+                            () -> run.map()
+                                    .put(
+                                            Keyspace.CONFIG_SCHEMA,
+                                            edit.prefix(),
+                                            new Version.Tombstone(run.nextRevision())));
+            SystemKeys.putNumber(run.map(), SystemKeys.SCHEMA_REVISION, run.nextRevision());
+        }
+        return edits.stream()
+                .map(edit -> new Change(Keyspace.CONFIG_SCHEMA, edit.prefix()))
+                .toList();
     }
 }

@@ -104,7 +104,7 @@ final class UserRetirement {
         Review closed = retired.withStatus(new Review.Status.Rejected(author, AUTHOR_DELETED));
         run.commit(author, ReviewHandler.close(run, closed));
         if (!author.isEmpty()) {
-            var change = Reviews.change(run.map(), run.revision(), closed).proposal();
+            var change = Reviews.change(run.map(), run.revision(), closed);
             ProtectionEvents.aboutReview(run, "review_rejected", closed, change, author, AUTHOR_DELETED);
         }
     }

@@ -2,6 +2,7 @@ package dev.parley.store.view;
 
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.MapView;
@@ -22,7 +23,10 @@ import java.util.regex.Pattern;
  * <p>The schema of a whole application is the configuration entry {@code <application>/_schema}. The proposing node checks the merged layers
  * against it at some revision. The state machine knows no JSON, so it only ensures that nothing which that check has read changes before the
  * commit. For this purpose it records the revision of each application's last change. The start of a roll-out counts as a change, and its
- * end does not, because a check covers both the old and the new values of a running roll-out.
+ * revert does not, because a check covers both the old and the new values of a running roll-out.
+ *
+ * <p>The effect of a review is kept true in the same way. It depends on the stable values, so from format level 13 on a roll-out that
+ * finishes counts as a change too.
  */
 public final class ApplicationSchemas {
     /** The application whose layers every application inherits. */
@@ -47,7 +51,8 @@ public final class ApplicationSchemas {
         return applicationOf(path).filter(application -> path.equals(pathOf(application)));
     }
 
-    private static Optional<String> applicationOf(Key path) {
+    /** The application to whose layers or schema the path belongs. */
+    public static Optional<String> applicationOf(Key path) {
         Matcher matcher = IN_APPLICATION.matcher(path.toString());
         return matcher.lookingAt() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
@@ -86,9 +91,34 @@ public final class ApplicationSchemas {
 
     /** Whether the changes need a check, and a check at this revision says nothing about the present state. */
     public static boolean isOutdated(MapView view, List<ConfigChange> changes, long checkedRevision) {
-        long shared = lastChange(view, SHARED);
-        return toCheck(view, changes).stream()
-                .anyMatch(application -> Math.max(shared, lastChange(view, application)) > checkedRevision);
+        return toCheck(view, changes).stream().anyMatch(application -> hasChanged(view, application, checkedRevision));
+    }
+
+    /** Whether a layer that the application reads has changed after the revision. */
+    public static boolean hasChanged(MapView view, String application, long revision) {
+        return Math.max(lastChange(view, SHARED), lastChange(view, application)) > revision;
+    }
+
+    /** Whether any application that reads a layer of the changes has changed after the revision, whether or not it has a schema. */
+    public static boolean haveReadersChanged(MapView view, List<ConfigChange> changes, long revision) {
+        Set<String> touched = touchedBy(changes);
+        if (!touched.contains(SHARED)) {
+            return touched.stream().anyMatch(application -> hasChanged(view, application, revision));
+        }
+        boolean[] isChanged = {false};
+        view.cells(SystemKeys.applicationChange(""), (name, content) -> {
+            isChanged[0] = new BinaryReader(content).i64() > revision;
+            return !isChanged[0];
+        });
+        return isChanged[0];
+    }
+
+    /** Records that a roll-out of the paths has finished. */
+    public static void recordFinish(StateMap map, List<Key> paths, long revision) {
+        paths.stream()
+                .flatMap(path -> applicationOf(path).stream())
+                .distinct()
+                .forEach(application -> SystemKeys.putNumber(map, SystemKeys.applicationChange(application), revision));
     }
 
     private static long lastChange(MapView view, String application) {

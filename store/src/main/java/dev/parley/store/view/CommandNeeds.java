@@ -274,7 +274,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
         };
     }
 
-    static List<Need> write(Stream<Key> paths) {
+    private static List<Need> write(Stream<Key> paths) {
         return paths.map(path -> Need.of(Verb.WRITE, AccessKind.CONFIG, path)).toList();
     }
 
@@ -328,10 +328,6 @@ public record CommandNeeds(MapView view, long revision, String user) {
 
     public static Need ofApplicationSchema(String application, Predicate<Need> may) {
         return toChangeSchema(KeyRange.prefix(Bytes.utf8(application + "/")), may);
-    }
-
-    static List<Need> ofChecked(ConfigCommand.ProposeChecked propose) {
-        return ofChecked(propose, need -> false);
     }
 
     private static List<Need> ofChecked(ConfigCommand.ProposeChecked propose, Predicate<Need> may) {

@@ -2,14 +2,16 @@ package dev.parley.store.view;
 
 import dev.parley.store.command.CommandCodec;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
-import dev.parley.store.data.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,12 @@ import java.util.Optional;
  */
 public final class Reviews {
     private static final String REVIEW = "review/";
+
+    /** Begins a change that has an effect or schemas. Any other change is stored as its command, and no command has this kind. */
+    private static final int EXTENDED = 0;
+
+    /** A limit of open reviews that has been reached, with the reviews that count against it, oldest first. */
+    public record FullLimit(String name, List<Review> reviews) {}
 
     private Reviews() {}
 
@@ -47,11 +55,38 @@ public final class Reviews {
         return reviews;
     }
 
+    /** The limit that keeps the author from opening another review; empty if there is room. */
+    public static Optional<FullLimit> fullLimit(MapView view, long revision, String author) {
+        List<Review> open = all(view, revision).stream()
+                .filter(review -> !review.isClosed())
+                .toList();
+        List<Review> own =
+                open.stream().filter(review -> review.author().equals(author)).toList();
+        if (own.size() >= Limits.REVIEWS_OPEN_PER_AUTHOR_MAX) {
+            return Optional.of(new FullLimit("open-reviews-per-author", own));
+        }
+        return open.size() >= Limits.REVIEWS_OPEN_MAX
+                ? Optional.of(new FullLimit("open-reviews", open))
+                : Optional.empty();
+    }
+
     /** Returns the change of a review that exists at the revision. Its values are empty once the review is closed. */
-    public static ProposeChecked change(MapView view, long revision, Review review) {
-        Version.Live stored = view.liveAt(Keyspace.CONFIG_REVIEW, changeKeyOf(review.id()), revision)
-                .orElseThrow();
-        return (ProposeChecked) CommandCodec.read(new BinaryReader(stored.value()));
+    public static ReviewedChange change(MapView view, long revision, Review review) {
+        Bytes stored = view.liveAt(Keyspace.CONFIG_REVIEW, changeKeyOf(review.id()), revision)
+                .orElseThrow()
+                .value();
+        BinaryReader in = new BinaryReader(stored);
+        return in.u8() == EXTENDED
+                ? ReviewedChange.read(in)
+                : ReviewedChange.of((ProposeChecked) CommandCodec.read(new BinaryReader(stored)));
+    }
+
+    /** The changes of schemas that take effect if the pending proposal commits. */
+    public static List<SchemaEdit> schemasOf(MapView view, long revision, ConfigProposal proposal) {
+        return proposal.clearance()
+                .flatMap(clearance -> find(view, revision, clearance.review()))
+                .map(review -> change(view, revision, review).schemas())
+                .orElse(List.of());
     }
 
     /** The state of the roll-out that the review started. Empty if there is none, or if it was forgotten below format level 13. */
@@ -64,9 +99,13 @@ public final class Reviews {
                 .or(() -> RolloutPart.END.read(view, review.id()).map(in -> Rollout.State.valueOf(in.text())));
     }
 
-    public static Bytes encode(ProposeChecked change) {
+    public static Bytes encode(ReviewedChange change) {
         BinaryWriter out = new BinaryWriter(512);
-        CommandCodec.write(out, change);
+        if (change.effect().isEmpty() && change.schemas().isEmpty()) {
+            CommandCodec.write(out, change.entries().orElseThrow());
+        } else {
+            change.writeTo(out.u8(EXTENDED));
+        }
         return out.toBytes();
     }
 }

@@ -25,8 +25,10 @@ import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.command.ReviewCommand;
+import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.RolloutCommand.Wish;
+import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
 import dev.parley.store.config.ArchivedHistory;
 import dev.parley.store.data.Bytes;
@@ -38,10 +40,12 @@ import dev.parley.store.rollout.Audience;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.rollout.TrialStatus;
 import dev.parley.store.view.Access;
+import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
+import dev.parley.store.view.ConfigSchemas;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
@@ -57,7 +61,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Protections, reviews and freezes in the state machine. Dora is a developer, and Lea and Leo have the role leads. */
 final class ProtectionTest {
@@ -508,6 +514,81 @@ final class ProtectionTest {
                 Optional.of(Rollout.State.STOPPED),
                 Reviews.find(script.map, script.revision(), review)
                         .flatMap(found -> Reviews.rolloutState(script.map, found)));
+    }
+
+    private long openWithEffect(String author, List<ConfigChange> changes, List<SchemaEdit> schemas) {
+        Optional<ProposeChecked> entries = changes.stream()
+                .findFirst()
+                .map(change -> new ProposeChecked(release(change), Optional.empty(), Optional.empty(), 0));
+        var effect = new ReviewedChange.Effect(Bytes.utf8("digest"), script.revision());
+        var change = new ReviewedChange(entries, schemas, "", Optional.of(effect));
+        return reviewOf(as(author, new ReviewCommand.OpenReviewOfEffect(change, 0)));
+    }
+
+    private Outcome approveAsOf(long checkedRevision, long review) {
+        return as("lea", new ReviewCommand.ApproveReview(review, checkedRevision, 5_000));
+    }
+
+    private static Stream<Arguments> overtakingWrites() {
+        return Stream.of(
+                Arguments.of(POOL, "orders/_base/pool"),
+                Arguments.of(POOL, "application/prod/pool"),
+                Arguments.of("application/_base/pool", "billing/prod/pool"),
+                Arguments.of("flag", "flag"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("overtakingWrites")
+    void anApprovalWhoseCheckWasOvertakenMustBeCheckedAgain(String reviewed, String written) {
+        long review = openWithEffect("dora", List.of(put(reviewed, "2")), List.of());
+        long checked = script.revision();
+        admin(release(put(written, "3")));
+        assertEquals(ApplicationSchemas.CHECK_OUTDATED, approveAsOf(checked, review));
+        proposalOf(approveAsOf(script.revision(), review));
+    }
+
+    @ParameterizedTest
+    @MethodSource("overtakingWrites")
+    void aWriteDuringTheVoteRefusesTheCommitOfAReview(String reviewed, String written) {
+        long review = openWithEffect("dora", List.of(put(reviewed, "2")), List.of());
+        addMembers();
+        long other = proposalOf(as("deploy", release(put(written, "3"))));
+        long proposal = proposalOf(approveAsOf(script.revision(), review));
+        assertInstanceOf(ConfigProposal.Verdict.Committed.class, vote("n2", other));
+        assertEquals(new ConfigProposal.Verdict.Refused(ApplicationSchemas.CHECK_OUTDATED), vote("n2", proposal));
+    }
+
+    @Test
+    void aRolloutThatFinishesOvertakesACheckAndAnotherApplicationDoesNot() {
+        long review = openWithEffect("dora", List.of(delete("orders/eu/pool")), List.of());
+        long rollout = proposalOf(as("deploy", rollout(CANARY)));
+        long checked = script.revision();
+        admin(steer(rollout, Wish.FINISH));
+        assertEquals(ApplicationSchemas.CHECK_OUTDATED, approveAsOf(checked, review));
+
+        checked = script.revision();
+        admin(release(put("billing/prod/pool", "3")));
+        proposalOf(approveAsOf(checked, review));
+    }
+
+    @Test
+    void aReviewedSchemaIsNotAttachedToValuesThatNobodyHasChecked() {
+        var schema = new SchemaEdit(Key.of("orders/prod/"), Optional.of(Bytes.utf8("{}")), false);
+        long review = openWithEffect("admin", List.of(), List.of(schema));
+        long checked = script.revision();
+        admin(release(put(POOL, "3")));
+        assertEquals(ApplicationSchemas.CHECK_OUTDATED, approveAsOf(checked, review));
+        assertEquals(List.of(), ConfigSchemas.all(script.map, script.revision()));
+
+        reviewOf(approveAsOf(script.revision(), review));
+        assertEquals(1, ConfigSchemas.all(script.map, script.revision()).size());
+    }
+
+    @Test
+    void aReviewFromBeforeTheUpgradeIsOutdatedByAnyChangeOfItsLayer() {
+        long review = open("dora");
+        admin(release(put("orders/prod/other", "3")));
+        assertEquals(new Outcome.ReviewOutdated(review, false), approveAsOf(script.revision(), review));
     }
 
     @Test

@@ -89,6 +89,7 @@ import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.PeerReads;
 import dev.parley.http.api.review.ConfigProtectionResource;
 import dev.parley.http.api.review.ConfigReviewResource;
+import dev.parley.http.api.review.ReviewEffects;
 import dev.parley.http.api.rollout.CensusLoop;
 import dev.parley.http.api.rollout.ConfigRolloutResource;
 import dev.parley.http.api.rollout.ConfigTrialResource;
@@ -144,6 +145,7 @@ public final class Routes implements Protocol {
                 new ConfigNotifier(gossip.channels()));
         var instances = new InstanceRegistry(config.node(), nanos);
         var directory = new FleetDirectory(instances, peers, node.internal(), nanos);
+        var reviewEffects = new ReviewEffects(nanos);
         var configChanges = new ConfigChanges(
                 configProposer,
                 new ApplicationGate(configChecker, nanos),
@@ -232,11 +234,11 @@ public final class Routes implements Protocol {
                 new ConfigHistoryResource(),
                 new ConfigProposalResource(),
                 new ConfigRolloutResource(configChanges, node.healthQueries()),
-                new ConfigReviewResource(configChanges, node.healthQueries()),
+                new ConfigReviewResource(configChanges, reviewEffects, node.healthQueries()),
                 new ConfigProtectionResource(),
                 new ConfigAckResource(),
                 new ConfigTrialResource(),
-                new ConfigOverviewResource(applicationReads),
+                new ConfigOverviewResource(applicationReads, reviewEffects),
                 new ConfigInstanceResource(
                         directory,
                         applicationReads.digests(),

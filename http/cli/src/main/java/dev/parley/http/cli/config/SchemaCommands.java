@@ -1,8 +1,9 @@
 package dev.parley.http.cli.config;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.EmergencyOption;
+import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
@@ -31,7 +32,8 @@ public final class SchemaCommands {
     @Command(
             name = "set",
             aliases = "put",
-            description = "Attaches a JSON Schema to all paths that begin with a prefix, and prints the revision.")
+            description =
+                    "Attaches a JSON Schema to all paths that begin with a prefix, and prints the revision or the id of the review.")
     static final class Attach extends AskingCommand {
         @Option(names = "--force", description = "Attach the schema even if existing values violate it.")
         boolean force;
@@ -50,12 +52,25 @@ public final class SchemaCommands {
         String schema = "";
 
         @Mixin
-        EmergencyOption emergency = new EmergencyOption();
+        SchemaChangeOptions change = new SchemaChangeOptions();
 
         @Override
         public void run() {
             try {
-                NodeAnswer response = emergency.send(
+                if (change.isReview()) {
+                    ObjectNode edit = Endpoint.JSON
+                            .createObjectNode()
+                            .put("prefix", prefix)
+                            .put("force", force);
+                    change.requestReview(
+                            this,
+                            edit.set(
+                                    "schema",
+                                    ChangeOptions.entry(prefix, content(1, schema))
+                                            .get("value")));
+                    return;
+                }
+                NodeAnswer response = change.send(
                         PrefixSchemas.url(prefix) + (force ? "?force=true" : ""),
                         url -> ask("PUT", url, content(1, schema), JSON));
                 print(response, response.json().path("revision").asText());
@@ -107,11 +122,17 @@ public final class SchemaCommands {
         String prefix = "";
 
         @Mixin
-        EmergencyOption emergency = new EmergencyOption();
+        SchemaChangeOptions change = new SchemaChangeOptions();
 
         @Override
         public void run() {
-            emergency.send(PrefixSchemas.url(prefix), this::delete);
+            if (change.isReview()) {
+                change.requestReview(
+                        this,
+                        Endpoint.JSON.createObjectNode().put("prefix", prefix).put("delete", true));
+                return;
+            }
+            change.send(PrefixSchemas.url(prefix), this::delete);
             print(Endpoint.JSON.createObjectNode().put("removed", prefix), "removed the schema of " + prefix);
         }
     }

@@ -2,8 +2,6 @@ package dev.parley.http.api.access;
 
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.RolloutAccess;
-import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Key;
@@ -15,6 +13,7 @@ import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Protections.Protection;
 import dev.parley.store.view.References;
 import dev.parley.store.view.Review;
+import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
@@ -77,8 +76,8 @@ final class DeletionConsequences {
     }
 
     private String changedReview(Review review) {
-        boolean isReadable = Reviews.change(view, before, review).proposal().paths().stream()
-                .allMatch(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
+        boolean isReadable = ReviewNeeds.toAccess(Reviews.change(view, before, review), Verb.READ, caller::may).stream()
+                .allMatch(caller::may);
         String subject = isReadable ? "review " + review.id() : "a review";
         return users.contains(review.author())
                 ? subject + " by " + review.author() + " was closed"

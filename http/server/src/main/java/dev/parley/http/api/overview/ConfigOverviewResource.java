@@ -9,6 +9,7 @@ import dev.parley.http.api.config.MergeCache;
 import dev.parley.http.api.read.NameLists;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.review.ReviewEffects;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -43,8 +44,10 @@ import java.util.stream.Stream;
  */
 public final class ConfigOverviewResource implements Resource {
     private final MergeCache merges;
+    private final ReviewEffects reviewEffects;
 
-    public ConfigOverviewResource(ApplicationReads applications) {
+    public ConfigOverviewResource(ApplicationReads applications, ReviewEffects reviewEffects) {
+        this.reviewEffects = reviewEffects;
         this.merges = applications.merges();
     }
 
@@ -52,7 +55,7 @@ public final class ConfigOverviewResource implements Resource {
     public List<Route> routes() {
         return List.of(
                 Route.replicated("/v1/config-overview", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
-                        .get(ConfigOverviewResource::listLayers),
+                        .get(this::listLayers),
                 Route.replicated(
                                 "/v1/config-overview/<application>",
                                 RouteRights.some(AccessKind.CONFIG),
@@ -60,7 +63,7 @@ public final class ConfigOverviewResource implements Resource {
                         .get(this::getValues));
     }
 
-    private static Answer listLayers(Context ctx) {
+    private Answer listLayers(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = params(request, "application");
         Optional<String> application = params.text("application");
@@ -68,7 +71,7 @@ public final class ConfigOverviewResource implements Resource {
             throw Problem.parameter("application", "application must be " + LayerNames.RULE + ".");
         }
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            var activity = new LayerActivity(request, read);
+            var activity = new LayerActivity(request, read, reviewEffects);
             var protections = Protections.all(read.view(), read.revision());
             var freezes = Protections.freezes(read.view(), read.revision());
             Stream<String> layers = application

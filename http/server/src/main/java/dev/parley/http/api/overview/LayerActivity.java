@@ -3,6 +3,7 @@ package dev.parley.http.api.overview;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.RolloutAccess;
+import dev.parley.http.api.review.ReviewEffects;
 import dev.parley.http.api.review.ReviewJson;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.LayerNames;
@@ -29,10 +30,10 @@ final class LayerActivity {
     private final Map<String, List<Rollout>> rollouts = new HashMap<>();
     private final Map<String, List<Long>> reviews = new HashMap<>();
 
-    LayerActivity(ApiRequest request, OpenRead read) {
+    LayerActivity(ApiRequest request, OpenRead read, ReviewEffects effects) {
         this.request = request;
         addRollouts(read);
-        addReviews(read);
+        addReviews(read, effects);
     }
 
     /** Includes the layers that will exist only once a roll-out or review has created them. */
@@ -69,12 +70,13 @@ final class LayerActivity {
         });
     }
 
-    private void addReviews(OpenRead read) {
+    private void addReviews(OpenRead read, ReviewEffects effects) {
+        var outdated = effects.outdatedIn(request, read);
         Reviews.all(read.view(), read.revision()).stream()
                 .filter(review -> review.awaitsDecision(read.view()))
                 .map(review -> new ReviewCheck(read.view(), read.revision(), review))
                 .filter(check -> ReviewJson.isVisible(request.caller(), check)
-                        && check.outdated().isEmpty())
+                        && outdated.apply(check).isEmpty())
                 .forEach(check -> layersOf(check.paths())
                         .forEach(layer -> add(reviews, layer, check.review().id())));
     }

@@ -11,11 +11,13 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Key;
+import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +33,7 @@ record ReviewPlan(Planning planning, LongSupplier nanos) {
         OpenRead read = planning.read();
         ReviewCheck check = find(id);
         var redactor = new HistoryRedactor(planning.caller());
-        List<ConfigChange> changes = check.change().proposal().changes().stream()
+        List<ConfigChange> changes = check.change().changes().stream()
                 .map(change -> new ConfigChange(
                         change.path(),
                         change.json()
@@ -47,6 +49,7 @@ record ReviewPlan(Planning planning, LongSupplier nanos) {
         json.name("obstacles").array();
         if (ProtectionCheck.ofPaths(read.view(), read.revision(), check.paths())
                         .freezeRefusal()
+                        .or(check::schemaFreezeRefusal)
                         .orElse(null)
                 instanceof Outcome.Frozen frozen) {
             json.object()
@@ -69,7 +72,8 @@ record ReviewPlan(Planning planning, LongSupplier nanos) {
                 .orElseThrow(() -> Problem.of(ProblemType.NO_SUCH_REVIEW, "A review id must be a number."));
         ReviewCheck check = Reviews.find(read.view(), read.revision(), id)
                 .map(review -> new ReviewCheck(read.view(), read.revision(), review))
-                .filter(found -> found.paths().stream().allMatch(planning::mayRead))
+                .filter(found -> ReviewNeeds.toAccess(found.change(), Verb.READ, planning.caller()::may).stream()
+                        .allMatch(planning.caller()::may))
                 .orElseThrow(() -> refusal(new Outcome.ReviewUnknown(id)));
         if (check.review().isClosed()) {
             throw refusal(new Outcome.ReviewClosed(id));

@@ -3,17 +3,11 @@ package dev.parley.http.api.review;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.HealthQueries;
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
-import dev.parley.http.api.config.ChangeCensus;
 import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigResource;
-import dev.parley.http.api.config.ReleaseBody;
-import dev.parley.http.api.plan.ConfigRollbackResource;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
-import dev.parley.http.api.rollout.ConfigRolloutResource;
-import dev.parley.http.api.rollout.RolloutBody;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -28,10 +22,7 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
-import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewCommand;
@@ -39,14 +30,13 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Result;
-import dev.parley.store.rollout.Census;
-import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.Reviews;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** {@code /v1/config-reviews}: releases and roll-outs that wait for the approval of other users. */
@@ -56,9 +46,11 @@ public final class ConfigReviewResource implements Resource {
             Stream.concat(ReadLevel.NEWEST.stream(), Stream.of("state")).toList();
 
     private final ConfigChanges changes;
+    private final ReviewEffects effects;
     private final HealthQueries healthQueries;
 
-    public ConfigReviewResource(ConfigChanges changes, HealthQueries healthQueries) {
+    public ConfigReviewResource(ConfigChanges changes, ReviewEffects effects, HealthQueries healthQueries) {
+        this.effects = effects;
         this.changes = changes;
         this.healthQueries = healthQueries;
     }
@@ -80,88 +72,32 @@ public final class ConfigReviewResource implements Resource {
     private Answer open(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(List.of("quorum", "timeout", UnsealGuard.PARAMETER));
-        WriteHeaders headers = WriteHeaders.of(request);
+        ReviewSubmissions submissions = submissions(request, params.timeout());
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
-        ConfigProposer.Request requested = JsonObject.read(request, content, body -> readChange(request, params, body));
-        long deadline = changes.nanos().getAsLong() + params.timeout().toNanos();
-        changes.validate(request, requested);
-        Optional<Census> census = changes.censuses().take(request, requested);
-        ConfigProposer.Request change = requested.plan().isPresent() || census.isEmpty()
-                ? requested
-                : RolloutBody.defaultStages(request, params.timeout(), requested.changes(), census)
-                        .map(stages -> requested.inStages(RolloutBody.planOf(stages)))
-                        .orElse(requested);
-        requireHealthy(request, headers, change);
-        Command open = ChangeCensus.attach(census, List.of(), new ReviewCommand.OpenReview(change.commandCheckedAt(0)));
-        Submission submission = changes.applications()
-                .admit(request, change, deadline, checked -> headers.submission(open, request, content));
+        ReviewBody body = JsonObject.read(request, content, fields -> ReviewBody.read(request, params, fields));
+        Submission submission = submissions.opening(body, content);
         Result result = request.replica().submit(submission, params.timeout());
-        return answer(request, 201, result, change.command(), params.timeout());
+        Command asked = body.entries().map(ConfigProposer.Request::command).orElse(submission.command());
+        return answer(request, 201, result, asked, params.timeout());
     }
 
-    private static ConfigProposer.Request readChange(ApiRequest request, Params params, JsonObject body) {
-        body.only(List.of("changes", "rollback", "stages", "stop_when", "healthy", "comment", "unchanged"));
-        if (body.has("changes") == body.has("rollback")) {
-            throw Problem.field("/changes", "Specify either changes or rollback, but not both.");
-        }
-        boolean isStaged = body.has("stages") || body.has("stop_when") || body.has("healthy");
-        ReleaseBody release =
-                body.has("changes") ? ReleaseBody.read(request, body) : readRollback(request, params, body);
-        Optional<RolloutPlan> plan = isStaged
-                ? Optional.of(RolloutBody.plan(
-                        body,
-                        () -> RolloutBody.defaultStages(
-                                request, params.timeout(), release.changes(), Optional.empty())))
-                : Optional.empty();
-        return release.proposal(request, params, plan);
-    }
-
-    private static ReleaseBody readRollback(ApiRequest request, Params params, JsonObject body) {
-        List<ConfigChange> reverted =
-                ConfigRollbackResource.rollbackChanges(request, body.object("rollback"), params.timeout());
-        if (reverted.isEmpty()) {
-            throw Problem.field(
-                    "/rollback", "The configuration already matches that revision, so there is nothing to review.");
-        }
-        return ReleaseBody.read(request, body, reverted);
-    }
-
-    private void requireHealthy(ApiRequest request, WriteHeaders headers, ConfigProposer.Request change) {
-        change.plan()
-                .flatMap(RolloutPlan::healthQuery)
-                .ifPresent(
-                        query -> ConfigRolloutResource.requirePassing(healthQueries, request, headers, change, query));
+    private ReviewSubmissions submissions(ApiRequest request, Duration timeout) {
+        return new ReviewSubmissions(changes, effects, healthQueries, request, timeout);
     }
 
     private Answer approve(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
-        WriteHeaders headers = WriteHeaders.of(request);
-        long id = idOf(ctx);
         long start = changes.nanos().getAsLong();
-        ConfigProposer.Request change;
-        boolean isDecided;
-        try (OpenRead read = readNewest(request, timeout)) {
-            ReviewCheck check = find(request, read, id);
-            change = ConfigProposer.Request.of(check.change(), timeout);
-            isDecided = requireApprovable(request, headers, read, check);
+        ReviewSubmissions submissions = submissions(request, timeout);
+        long id = idOf(ctx);
+        Optional<ProposeChecked> entries = submissions.toApprove(id).toPropose();
+        if (entries.isEmpty()) {
+            return approveSchemas(request, timeout, start, attempt -> submissions.approval(id, attempt));
         }
-        Optional<Census> census =
-                isDecided ? Optional.empty() : changes.censuses().take(request, change);
-        ConfigProposer.Proposed proposed = changes.propose(request, change, start, attempt -> {
-            Function<Command, Submission> approval = proposal -> headers.part(
-                    ChangeCensus.attach(census, List.of(), approvalOf(id, proposal, timeout)),
-                    request,
-                    Bytes.EMPTY,
-                    attempt);
-            if (isDecided) {
-                return approval.apply(change.command());
-            }
-            // Schemas, other layers and metrics may have changed since the review was opened.
-            changes.requireValid(request.caller(), change);
-            requireHealthy(request, headers, change);
-            return changes.applications().admit(request, change, start + timeout.toNanos(), approval);
-        });
+        ConfigProposer.Request change = ConfigProposer.Request.of(entries.get(), timeout);
+        ConfigProposer.Proposed proposed =
+                changes.propose(request, change, start, attempt -> submissions.approval(id, attempt));
         if (proposed.agreement() instanceof ConfigProposer.Agreement.NotProposed(Result result)) {
             return answer(request, 200, result, change.command(), timeout);
         }
@@ -169,27 +105,21 @@ public final class ConfigReviewResource implements Resource {
         return show(request, 200, id, agreed.committed().revision(), agreed.replayed(), timeout);
     }
 
-    /**
-     * Refuses an approval before its change is validated. A repeated request is not refused, because it must get its first answer.
-     *
-     * @return whether the request is such a repetition, and could not succeed again
-     */
-    private static boolean requireApprovable(
-            ApiRequest request, WriteHeaders headers, OpenRead read, ReviewCheck check) {
-        Caller caller = request.caller();
-        check.paths().forEach(path -> caller.require(Need.of(Verb.WRITE, AccessKind.CONFIG, path)));
-        if (!(check.approvalRefusal(caller.user()).orElse(null) instanceof Outcome.Refused refusal)) {
-            return false;
+    /** A review without entries makes no proposal, so its outcome is final at once. */
+    private Answer approveSchemas(ApiRequest request, Duration timeout, long start, LongFunction<Submission> approval) {
+        for (long attempt = 0; ; attempt++) {
+            Submission submission = approval.apply(attempt);
+            Result result = request.replica().submit(submission, timeout);
+            if (!(Outcomes.first(result) instanceof Result.Decided(Outcome outcome, long revision))
+                    || !outcome.equals(ApplicationSchemas.CHECK_OUTDATED)) {
+                return answer(request, 200, result, submission.command(), timeout);
+            }
+            if (changes.nanos().getAsLong() - start >= timeout.toNanos()) {
+                throw Problem.of(
+                        ProblemType.TIMED_OUT,
+                        "The approval timed out because other changes kept modifying the same paths. Try again.");
+            }
         }
-        if (headers.isAnswered(caller, read.view())) {
-            return true;
-        }
-        throw Outcomes.problem(refusal, read.revision(), Outcomes.Asked.NOTHING);
-    }
-
-    private static Command approvalOf(long id, Command proposal, Duration timeout) {
-        long checkedRevision = proposal instanceof ProposeChecked checked ? checked.checkedRevision() : 0;
-        return new ReviewCommand.ApproveReview(id, checkedRevision, timeout.toMillis());
     }
 
     private Answer reject(Context ctx) {
@@ -199,19 +129,18 @@ public final class ConfigReviewResource implements Resource {
         Submission submission = WriteHeaders.of(request).submission(reject, request, Bytes.EMPTY);
         try (OpenRead read = readNewest(request, params.timeout())) {
             // The command's own refusal could name a path that the caller may not see.
-            find(request, read, reject.review());
+            ReviewJson.find(request.caller(), read, reject.review());
         }
         return answer(request, 200, request.replica().submit(submission, params.timeout()), reject, params.timeout());
     }
 
-    private static Answer answer(ApiRequest request, int status, Result result, Command command, Duration timeout) {
+    private Answer answer(ApiRequest request, int status, Result result, Command command, Duration timeout) {
         return Outcomes.first(result) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)
                 ? show(request, status, id, revision, Outcomes.isReplay(result), timeout)
                 : Outcomes.answer(result, ConfigChanges.asked(request.caller(), command));
     }
 
-    private static Answer show(
-            ApiRequest request, int status, long id, long revisionMin, boolean replayed, Duration timeout) {
+    private Answer show(ApiRequest request, int status, long id, long revisionMin, boolean replayed, Duration timeout) {
         try (OpenRead read = new ReadLevel(true, revisionMin, Optional.empty(), timeout).open(request.replica())) {
             Answer answer = Answer.json(status, details(request, read, id)).revision(read.revision());
             if (status == 201) {
@@ -241,10 +170,11 @@ public final class ConfigReviewResource implements Resource {
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("revision").number(read.revision()).name("items").array();
+            var outdated = effects.outdatedIn(request, read);
             Reviews.all(read.view(), read.revision()).reversed().stream()
                     .map(review -> new ReviewCheck(read.view(), read.revision(), review))
                     .filter(check -> ReviewJson.isVisible(request.caller(), check))
-                    .map(check -> new ReviewJson(request.caller(), read, check))
+                    .map(check -> new ReviewJson(request.caller(), read, check, outdated.apply(check)))
                     .filter(review -> states.contains(review.state()))
                     .forEach(review -> review.writeSummary(json));
             request.caller().markFiltered(json.endArray(), AccessKind.CONFIG);
@@ -261,15 +191,13 @@ public final class ConfigReviewResource implements Resource {
         return new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica());
     }
 
-    private static JsonWriter details(ApiRequest request, OpenRead read, long id) {
-        return new ReviewJson(request.caller(), read, find(request, read, id)).details();
-    }
-
-    private static ReviewCheck find(ApiRequest request, OpenRead read, long id) {
-        return Reviews.find(read.view(), read.revision(), id)
-                .map(review -> new ReviewCheck(read.view(), read.revision(), review))
-                .filter(check -> ReviewJson.isVisible(request.caller(), check))
-                .orElseThrow(
-                        () -> Outcomes.problem(new Outcome.ReviewUnknown(id), read.revision(), Outcomes.Asked.NOTHING));
+    private JsonWriter details(ApiRequest request, OpenRead read, long id) {
+        ReviewCheck check = ReviewJson.find(request.caller(), read, id);
+        return new ReviewJson(
+                        request.caller(),
+                        read,
+                        check,
+                        effects.outdatedIn(request, read).apply(check))
+                .details();
     }
 }

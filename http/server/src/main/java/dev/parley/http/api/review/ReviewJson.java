@@ -1,5 +1,6 @@
 package dev.parley.http.api.review;
 
+import com.google.common.collect.Iterables;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
@@ -9,19 +10,20 @@ import dev.parley.http.api.rollout.RolloutJson;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
-import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.canary.TargetRules;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Review;
+import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollouts;
 import java.util.List;
@@ -39,12 +41,20 @@ public final class ReviewJson {
     private final ReviewCheck check;
     private final Optional<Outcome.ReviewOutdated> outdated;
 
-    ReviewJson(Caller caller, OpenRead read, ReviewCheck check) {
+    ReviewJson(Caller caller, OpenRead read, ReviewCheck check, Optional<Outcome.ReviewOutdated> outdated) {
         this.caller = caller;
         this.read = read;
         this.review = check.review();
         this.check = check;
-        this.outdated = review.awaitsDecision(read.view()) ? check.outdated() : Optional.empty();
+        this.outdated = outdated;
+    }
+
+    static ReviewCheck find(Caller caller, OpenRead read, long id) {
+        return Reviews.find(read.view(), read.revision(), id)
+                .map(review -> new ReviewCheck(read.view(), read.revision(), review))
+                .filter(check -> isVisible(caller, check))
+                .orElseThrow(
+                        () -> Outcomes.problem(new Outcome.ReviewUnknown(id), read.revision(), Outcomes.Asked.NOTHING));
     }
 
     /** Whether the caller may know of the review. Only readers of all its paths see the values. */
@@ -55,7 +65,7 @@ public final class ReviewJson {
     }
 
     private static boolean may(Caller caller, Verb verb, ReviewCheck check) {
-        return check.paths().stream().allMatch(path -> caller.may(Need.of(verb, AccessKind.CONFIG, path)));
+        return ReviewNeeds.toAccess(check.change(), verb, caller::may).stream().allMatch(caller::may);
     }
 
     String state() {
@@ -69,15 +79,18 @@ public final class ReviewJson {
 
     void writeSummary(JsonWriter json) {
         writeFields(json.object(), PATHS_IN_LIST_MAX);
+        writeSchemas(json, PATHS_IN_LIST_MAX, false);
         json.end();
     }
 
     JsonWriter details() {
         JsonWriter json = new JsonWriter(1 << 10).object();
         writeFields(json, check.paths().size());
-        if (may(caller, Verb.READ, check)) {
+        boolean mayRead = may(caller, Verb.READ, check);
+        if (mayRead) {
             writeChanges(json);
         }
+        writeSchemas(json, ReviewedChange.SCHEMAS_MAX, mayRead && !review.isClosed());
         Rollouts.census(read.view(), review.id())
                 .filter(census -> check.change().plan().isPresent())
                 .map(census -> new TargetRules(read.view(), read.revision(), check.paths(), census, List.of()))
@@ -88,7 +101,7 @@ public final class ReviewJson {
     private void writeFields(JsonWriter json, int pathsMax) {
         json.name("id").text(Long.toString(review.id())).name("state").text(state());
         json.name("author").text(review.author()).name("at").text(Times.format(review.atMillis()));
-        json.name("comment").text(check.change().proposal().comment());
+        json.name("comment").text(check.change().comment());
         ConfigJson.texts(
                 json,
                 "paths",
@@ -125,13 +138,15 @@ public final class ReviewJson {
         ConfigJson.texts(json, "approver_roles", awaitsDecision ? check.awaitedRoles() : List.of());
         boolean wouldCount = missing == 0 || !approvers.contains(caller.user());
         json.name("may_approve")
-                .bool(wouldCount && check.approvalRefusal(caller.user()).isEmpty());
+                .bool(wouldCount
+                        && outdated.isEmpty()
+                        && check.approvalRefusal(caller.user()).isEmpty());
     }
 
     private void writeChanges(JsonWriter json) {
         var redactor = new HistoryRedactor(caller);
         json.name("changes").array();
-        for (ConfigChange change : check.change().proposal().changes()) {
+        for (ConfigChange change : check.change().changes()) {
             json.object().name("path").text(change.path().toString());
             if (change.json().isEmpty()) {
                 json.name("delete").bool(true);
@@ -140,16 +155,41 @@ public final class ReviewJson {
                 change.json()
                         .map(value -> redactor.redact(read.view(), change.path(), review.id(), value))
                         .ifPresent(value -> json.name("value").json(value.unsafeArray()));
-                read.get(Keyspace.CONFIG, change.path()).ifPresent(current -> writeCurrent(json, current));
+                read.get(Keyspace.CONFIG, change.path())
+                        .ifPresent(current ->
+                                writeCurrent(json, ConfigEntry.of(current).json()));
             }
             json.end();
         }
         json.endArray();
     }
 
-    private static void writeCurrent(JsonWriter json, Version.Live current) {
+    private void writeSchemas(JsonWriter json, int countMax, boolean withValues) {
+        if (check.change().schemas().isEmpty()) {
+            return;
+        }
+        json.name("schemas").array();
+        for (SchemaEdit edit : Iterables.limit(check.change().schemas(), countMax)) {
+            json.object().name("prefix").text(edit.prefix().toString());
+            if (edit.json().isEmpty()) {
+                json.name("delete").bool(true);
+            }
+            if (edit.isForced()) {
+                json.name("force").bool(true);
+            }
+            if (withValues) {
+                edit.json().ifPresent(schema -> json.name("schema").json(schema.unsafeArray()));
+                read.get(Keyspace.CONFIG_SCHEMA, edit.prefix())
+                        .ifPresent(current -> writeCurrent(json, current.value()));
+            }
+            json.end();
+        }
+        json.endArray();
+    }
+
+    private static void writeCurrent(JsonWriter json, Bytes current) {
         if (json.size() < RolloutJson.PREVIOUS_BYTES_MAX) {
-            json.name("current").json(ConfigEntry.of(current).json().unsafeArray());
+            json.name("current").json(current.unsafeArray());
         } else {
             json.name("current_omitted").bool(true);
         }

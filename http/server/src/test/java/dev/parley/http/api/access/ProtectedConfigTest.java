@@ -218,11 +218,11 @@ final class ProtectedConfigTest {
     }
 
     @Test
-    void aChangeOfTheLayerOutdatesAReviewAndARollbackCanBeReviewed() {
+    void aChangeOfItsEntryOutdatesAReviewAndARollbackCanBeReviewed() {
         String before = fields(lastChange(), "revision");
         ok(root, PROTECT + "{}");
         String review = open(dora, CHANGE);
-        ok(lea, "POST " + open(dora, "'changes':[{'path':'orders/prod/other','value':1}]") + ":approve");
+        ok(lea, "POST " + open(dora, "'changes':[{'path':'orders/prod/pool','value':3}]") + ":approve");
         refused("review-outdated", lea, "POST " + review + ":approve");
         assertEquals(
                 1,
@@ -239,7 +239,7 @@ final class ProtectedConfigTest {
                         "changes/0/value"));
 
         ok(lea, "POST " + open(dora, "'rollback':{'prefix':'orders/','revision':" + before + "}") + ":approve");
-        assertEquals("delete orders/prod/other lea", fields(lastChange(), "type", "path", "approved_by/0"));
+        assertEquals("put orders/prod/pool lea", fields(lastChange(), "type", "path", "approved_by/0"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config.files;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.api.overview.PipelineWrites;
@@ -44,6 +45,9 @@ public final class ApplyCommand extends FilesCommand {
             throw usage("--if-revision " + since + " is later than the current revision, " + plan.revision());
         }
         PlanReport.leftovers(plan).forEach(this::note);
+        if (change.isReview() && !plan.prefixSchemas().isEmpty() && reviewWithSchemas(plan, since)) {
+            return;
+        }
         if (!plan.hasChanges()) {
             attachSchemas(plan);
             printUnchanged(plan, isDeferred);
@@ -51,20 +55,58 @@ public final class ApplyCommand extends FilesCommand {
         }
         dryRun(plan, since, JsonNodeFactory.instance.arrayNode());
         ObjectNode body = change.body(plan.release(since), comment);
+        publish(body, plan);
+        attachSchemas(plan);
+    }
+
+    private void publish(ObjectNode body, FilePlan plan) {
         ObjectNode result = (ObjectNode)
                 change.send(this, change.url(), url -> send(url, body, plan)).json();
         print(withPlan(result, plan), change.result(result));
         change.noteNextStep(this, result);
-        attachSchemas(plan);
+    }
+
+    /**
+     * Requests one review of the entries and the schemas of prefixes.
+     *
+     * @return false if the cluster is too old for that
+     */
+    private boolean reviewWithSchemas(FilePlan plan, long since) {
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("comment", comment);
+        if (plan.hasChanges()) {
+            body = change.body(plan.release(since), comment);
+            try {
+                dryRun(plan, since, JsonNodeFactory.instance.arrayNode());
+            } catch (CommandFailure failure) {
+                // A dry run knows only the stored schemas. The review checks the values against the new ones.
+                if (!failure.type().equals("rejected")) {
+                    throw failure;
+                }
+            }
+        }
+        ArrayNode schemas = body.putArray("schemas");
+        plan.prefixSchemas().forEach(schema -> schemas.addObject()
+                .put("prefix", schema.path())
+                .set("schema", schema.wanted().schema()));
+        try {
+            publish(body, plan);
+            return true;
+        } catch (CommandFailure failure) {
+            if (PrefixSchemas.isUnsupported(failure)) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     /** The schemas of prefixes follow the release, because the old values may violate them. */
     private void attachSchemas(FilePlan plan) {
         for (SchemaChange schema : plan.prefixSchemas()) {
             if (change.isDeferred()) {
-                note(
-                        "the schema of " + schema.path()
-                                + " cannot be reviewed or rolled out; to attach it, run apply again later without --review and --stage");
+                note("the schema of " + schema.path()
+                        + (change.isReview()
+                                ? " can be reviewed once all nodes are upgraded"
+                                : " cannot be rolled out; to attach it, run apply again later without --stage"));
                 continue;
             }
             try {

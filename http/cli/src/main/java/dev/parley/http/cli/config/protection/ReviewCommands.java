@@ -42,7 +42,7 @@ public final class ReviewCommands {
             JsonNode reviews =
                     get(REVIEWS + (isOpenOnly ? "?state=open" : "")).json().path("items");
             print(
-                    form.isJson() ? reviews : ReviewText.withRevertedState(reviews),
+                    form.isJson() ? reviews : ReviewText.forPeople(reviews),
                     Listing.table(
                             ReviewText::line,
                             "id",
@@ -52,7 +52,7 @@ public final class ReviewCommands {
                             "author",
                             "approved_by",
                             "comment",
-                            "paths"));
+                            "changes"));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.protection;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.config.files.JsonValues;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes reviews for people. An approver decides on the basis of this text, so the details shorten nothing, and they escape the characters
@@ -38,6 +40,9 @@ public final class ReviewText {
                     .collect(Collectors.joining(", "));
             parts.add("untried targets accepted" + (users.isEmpty() ? "" : " by " + users));
         }
+        if (change.has("restores")) {
+            parts.add("rolled back to revision " + change.path("restores").asText() + " with the incident permission");
+        }
         if (change.has("emergency")) {
             parts.add("emergency" + optional(" declared by ", change.path("emergency_by"))
                     + optional(": ", change.path("emergency")));
@@ -45,11 +50,22 @@ public final class ReviewText {
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
     }
 
-    /** Copies the items of a list for people, to whom the state "applied" would say that a reverted change is in force. */
-    static JsonNode withRevertedState(JsonNode reviews) {
+    /**
+     * Copies the items of a list. The state "applied" would tell people that a reverted change is in force, so it becomes "reverted". The
+     * field {@code changes} names both the paths and the schemas.
+     */
+    static JsonNode forPeople(JsonNode reviews) {
         JsonNode copies = reviews.deepCopy();
-        copies.valueStream().filter(ReviewText::isReverted).forEach(copy -> ((ObjectNode) copy)
-                .put("state", "reverted"));
+        for (JsonNode copy : copies) {
+            if (isReverted(copy)) {
+                ((ObjectNode) copy).put("state", "reverted");
+            }
+            ArrayNode subjects = copy.path("paths").deepCopy();
+            copy.path("schemas")
+                    .forEach(schema ->
+                            subjects.add("schema of " + schema.path("prefix").asText()));
+            ((ObjectNode) copy).set("changes", subjects);
+        }
         return copies;
     }
 
@@ -57,7 +73,9 @@ public final class ReviewText {
         int omitted = review.path("count").asInt() - review.path("paths").size();
         return review.path("id").asText() + "  " + review.path("state").asText()
                 + optional("  by ", review.path("author"))
-                + "  " + Fields.cell(review.path("paths")) + (omitted > 0 ? " and " + omitted + " more" : "")
+                + (review.path("paths").isEmpty() ? "" : "  " + Fields.cell(review.path("paths")))
+                + (omitted > 0 ? " and " + omitted + " more" : "")
+                + (review.has("schemas") ? "  schema of " + schemaPrefixes(review) : "")
                 + optional("  ", review.path("comment"))
                 + optional("  roll-out ", review.path("rollout_state"));
     }
@@ -74,6 +92,13 @@ public final class ReviewText {
             case "finished" -> ", which has finished";
             default -> isReverted(review) ? ", which was " + state + "; the change was reverted" : "";
         };
+    }
+
+    private static String schemaPrefixes(JsonNode review) {
+        return review.path("schemas")
+                .valueStream()
+                .map(schema -> Fields.cell(schema.path("prefix")))
+                .collect(Collectors.joining(", "));
     }
 
     static String status(JsonNode review) {
@@ -102,10 +127,21 @@ public final class ReviewText {
         if (!review.path("approved_by").isEmpty()) {
             lines.add("approved by " + Fields.cell(review.path("approved_by")));
         }
-        lines.add(delivery(review));
+        if (!review.path("paths").isEmpty()) {
+            lines.add(delivery(review));
+        }
         review.path("changes").forEach(change -> lines.add("  " + change(change)));
+        review.path("schemas").forEach(schema -> lines.add("  " + schemaChange(schema)));
         if (!review.has("changes")) {
-            lines.add("to see the values, you need the permission read config on " + Fields.cell(review.path("paths")));
+            lines.add("to see the values, you need the permission read config on "
+                    + Stream.of(
+                                    review.path("paths").isEmpty() ? "" : Fields.cell(review.path("paths")),
+                                    schemaPrefixes(review))
+                            .filter(names -> !names.isEmpty())
+                            .collect(Collectors.joining(", ")));
+        }
+        if (isReverted(review) && review.path("schemas").valueStream().anyMatch(schema -> !schema.has("delete"))) {
+            lines.add("the schemas that the review attached are still in force");
         }
         boolean isOpen = review.path("state").asText().equals("open");
         Targets.of(review)
@@ -149,6 +185,23 @@ public final class ReviewText {
         boolean changesSecret = !oldSecrets.isEmpty() && !oldSecrets.equals(newSecrets);
         return "~ " + path + "  " + before + " -> " + JsonValues.shown(value)
                 + (changesSecret ? "  the secret changes" : "");
+    }
+
+    private static String schemaChange(JsonNode edit) {
+        String subject = "schema of " + edit.path("prefix").asText();
+        String current = edit.has("current_omitted")
+                ? "(not shown)"
+                : edit.path("current").toString();
+        if (edit.path("delete").asBoolean()) {
+            return "- " + subject + (current.isEmpty() ? "" : "  " + current);
+        }
+        String forced = edit.path("force").asBoolean() ? "  even if existing values violate it" : "";
+        if (!edit.has("schema")) {
+            return "~ " + subject + forced;
+        }
+        return (current.isEmpty() ? "+ " + subject + "  " : "~ " + subject + "  " + current + " -> ")
+                + edit.path("schema")
+                + forced;
     }
 
     private static List<String> secrets(JsonNode value) {

@@ -15,7 +15,7 @@ public final class EmergencyOption {
                     + " and raises an event.")
     private String reason = "";
 
-    boolean isGiven() {
+    public boolean isGiven() {
         return !reason.isEmpty();
     }
 

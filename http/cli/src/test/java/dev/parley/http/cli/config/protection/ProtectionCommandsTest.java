@@ -106,6 +106,37 @@ final class ProtectionCommandsTest {
     }
 
     @Test
+    void aDeveloperAndALeadChangeSchemasThroughReviews() throws IOException {
+        node.addLimitedUser("author", "read config *", "write config@prod *", "write schema *");
+        String set = "config schema set orders/prod/pool {\"maximum\":99}";
+        node.run("author", set).assertFails(ExitCode.FAILED, "repeat the command with --review");
+        String id = node.output("author", set + " --review --comment why");
+        assertEquals(
+                id + "  open  by author  schema of orders/prod/pool  why", node.output("lead", "config review list"));
+        assertContains(
+                "+ schema of orders/prod/pool  {\"maximum\":99}", node.output("lead", "config review show " + id));
+        node.output("lead", "config review approve " + id);
+        node.run("dev", "config set orders/prod/pool 100 --review").assertFails(ExitCode.FAILED, "maximum");
+
+        Path files = Files.createDirectory(directory.resolve("files"));
+        Files.writeString(files.resolve("orders-prod.yml"), "pool: 100");
+        Files.writeString(files.resolve("orders.schema.json"), "{\"required\":[\"pool\"]}");
+        Files.writeString(
+                files.resolve("_export.json"),
+                "{\"version\":1,\"profiles\":[\"prod\"],\"objects\":[],\"secrets\":[],\"entries\":{},"
+                        + "\"schemas\":{\"orders/prod/pool\":{\"minimum\":100}}}");
+        node.output("lead", "config review approve " + node.output("author", "config apply " + files + " --review"));
+        assertEquals("{\"pool\":100}", canaryValues());
+        assertEquals("{\"minimum\":100}", node.output("dev", "config schema get orders/prod/pool"));
+        assertContains("required", node.output("dev", "config get orders/_schema"));
+
+        node.output(
+                "lead",
+                "config review approve " + node.output("author", "config schema delete orders/prod/pool --review"));
+        assertEquals("", node.output("dev", "config schema list"));
+    }
+
+    @Test
     void aFreezeNamesItsReasonAndYieldsToAnEmergency() {
         String rollout = node.output("dev", "config set orders/test/pool 1 --stage zone=a:1h");
         node.output("admin", "config freeze --prefix orders/ --comment sale");

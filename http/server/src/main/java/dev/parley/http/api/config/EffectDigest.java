@@ -1,0 +1,147 @@
+package dev.parley.http.api.config;
+
+import com.google.common.primitives.Ints;
+import dev.parley.http.api.config.ProposedLayers.ServiceProfile;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.appconfig.DeliveryCheck;
+import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.ProfileEffect;
+import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.http.appconfig.ValueChange;
+import dev.parley.store.command.ConfigCommand.ProposeChecked;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.Version;
+import dev.parley.store.merkle.Sha256;
+import dev.parley.store.view.ApplicationSchemas;
+import dev.parley.store.view.ConfigEntry;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A digest of what approving a review would do at one revision. It covers the values that each affected profile gets before and after, and
+ * the stored entries and schemas that the review replaces. It does not depend on who asks.
+ *
+ * <p>Digests are stored with open reviews, so a version that computes them differently makes those reviews outdated.
+ *
+ * @param byApplication the part of each application that reads a changed layer; empty bytes if the change makes no difference to it
+ */
+public record EffectDigest(Bytes digest, long revision, SortedMap<String, Bytes> byApplication) {
+
+    /**
+     * Computes the digest for a snapshot.
+     *
+     * @param earlier of the same change; the parts of the applications that have not changed since are reused
+     * @throws Problem if the request's time or memory is used up
+     */
+    public static EffectDigest of(
+            ApiRequest request,
+            OpenRead read,
+            ReviewedChange change,
+            BooleanSupplier isOverdue,
+            Optional<EffectDigest> earlier) {
+        var layers = new ProposedLayers(read, request, change.changes(), isOverdue);
+        SortedMap<String, Bytes> parts = new TreeMap<>();
+        layers.affectedProfiles(change.changes()).stream()
+                .collect(Collectors.groupingBy(ServiceProfile::application))
+                .forEach((application, profiles) -> parts.put(
+                        application,
+                        earlier.flatMap(known -> known.currentPart(read, application))
+                                .orElseGet(() -> part(layers, profiles))));
+
+        MessageDigest digest = Sha256.begin();
+        parts.values().forEach(part -> digest.update(part.unsafeArray()));
+        for (Key path : change.paths()) {
+            add(digest, read.get(Keyspace.CONFIG, path).map(live -> ConfigEntry.of(live)
+                    .json()));
+        }
+        for (Key prefix : change.schemaPrefixes()) {
+            add(digest, read.get(Keyspace.CONFIG_SCHEMA, prefix).map(Version.Live::value));
+        }
+        deletedApplications(layers, change).forEach(application -> add(digest, application));
+        return new EffectDigest(Bytes.wrap(digest.digest()), read.revision(), parts);
+    }
+
+    private Optional<Bytes> currentPart(OpenRead read, String application) {
+        return ApplicationSchemas.hasChanged(read.view(), application, revision)
+                ? Optional.empty()
+                : Optional.ofNullable(byApplication.get(application));
+    }
+
+    private static Bytes part(ProposedLayers layers, List<ServiceProfile> profiles) {
+        MessageDigest digest = Sha256.begin();
+        boolean differs = false;
+        for (ServiceProfile profile : profiles) {
+            ProfileEffect effect = layers.effectOn(profile);
+            boolean breaks = !effect.problems().isEmpty() && isDeliverable(layers, profile);
+            if (effect.differences() == 0 && !breaks && effect.warnings().isEmpty()) {
+                continue;
+            }
+            differs = true;
+            // Problems and warnings are only counted, because their wording may change with an upgrade.
+            add(
+                    digest,
+                    profile.application() + "/" + profile.profile() + " " + effect.differences() + " " + breaks + " "
+                            + effect.warnings().size());
+            for (ValueChange value : effect.values()) {
+                add(digest, value.name());
+                add(digest, Optional.ofNullable(value.before()));
+                add(digest, Optional.ofNullable(value.after()));
+            }
+        }
+        return differs ? Bytes.wrap(digest.digest()) : Bytes.EMPTY;
+    }
+
+    /** A profile that is broken without the change is not broken by it. */
+    private static boolean isDeliverable(ProposedLayers layers, ServiceProfile profile) {
+        try {
+            return layers.withMerged(profile.prefixes(), List.of(), DeliveryCheck::of)
+                    .problems()
+                    .isEmpty();
+        } catch (UnrepresentableConfig tooLarge) {
+            return false;
+        }
+    }
+
+    /**
+     * The applications that the author has compared as a whole, and that lose all their entries. A rename or deletion that would leave a
+     * newer entry behind is no longer the change that was requested.
+     */
+    private static Stream<String> deletedApplications(ProposedLayers layers, ReviewedChange change) {
+        Set<KeyRange> compared = change.entries().flatMap(ProposeChecked::unchanged).stream()
+                .flatMap(condition -> condition.ranges().stream())
+                .collect(Collectors.toSet());
+        return ApplicationSchemas.touchedBy(change.changes()).stream()
+                .filter(application -> compared.contains(KeyRange.prefix(Bytes.utf8(application + "/"))))
+                .filter(application -> isDeleted(layers, application));
+    }
+
+    private static boolean isDeleted(ProposedLayers layers, String application) {
+        try {
+            return layers.profilesOf(application, id -> id == ProposedLayers.PROPOSAL).stream()
+                    .allMatch(profile -> layers.isEmptied(LayerNames.prefix(application, profile)));
+        } catch (UnrepresentableConfig tooLarge) {
+            return false;
+        }
+    }
+
+    private static void add(MessageDigest digest, String text) {
+        add(digest, Optional.of(Bytes.utf8(text)));
+    }
+
+    private static void add(MessageDigest digest, Optional<Bytes> value) {
+        digest.update(Ints.toByteArray(value.map(Bytes::size).orElse(-1)));
+        value.ifPresent(present -> digest.update(present.unsafeArray()));
+    }
+}

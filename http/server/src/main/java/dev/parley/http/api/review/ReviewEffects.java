@@ -1,0 +1,122 @@
+package dev.parley.http.api.review;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.parley.http.api.config.EffectDigest;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.http.message.Problem;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.config.ReviewCheck;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds out whether reviews still have the effect with which they were opened. A digest is computed again only after a change that can
+ * alter it, and then only for the applications that have changed. Thread-safe.
+ */
+public final class ReviewEffects {
+
+    /** One change of a shared layer can require merging every application for every open review. */
+    private static final Duration COMPUTING_PER_READ_MAX = Duration.ofSeconds(1);
+
+    private static final Duration COMPUTING_PER_REVIEW_MAX = Duration.ofSeconds(5);
+    private static final int CACHED_APPLICATIONS_MAX = 40_000;
+
+    private final LongSupplier nanos;
+
+    private final Cache<Long, EffectDigest> latest = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(CACHED_APPLICATIONS_MAX)
+            .<Long, EffectDigest>weigher(
+                    (id, digest) -> 4 + digest.byApplication().size())
+            .expireAfterAccess(Duration.ofDays(1))
+            .build();
+
+    /** @param nanos a monotonic clock */
+    public ReviewEffects(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** The effect to store with a new review. */
+    ReviewedChange.Effect of(ApiRequest request, OpenRead read, ReviewedChange change, long deadline) {
+        EffectDigest computed = EffectDigest.of(request, read, change, () -> isPast(deadline), Optional.empty());
+        return new ReviewedChange.Effect(computed.digest(), computed.revision());
+    }
+
+    /**
+     * Whether the effect differs from the one with which the review was opened. Always false for a review without a stored effect.
+     *
+     * @throws Problem if the request's time or memory is used up
+     */
+    boolean hasChanged(ApiRequest request, OpenRead read, ReviewCheck check, long deadline) {
+        return check.change().effect().isPresent() && differs(check, current(request, read, check, deadline));
+    }
+
+    private EffectDigest current(ApiRequest request, OpenRead read, ReviewCheck check, long deadline) {
+        Optional<EffectDigest> earlier = cached(read, check);
+        if (earlier.isPresent() && !check.isEffectOvertaken(earlier.get().revision())) {
+            return earlier.get();
+        }
+        EffectDigest computed = EffectDigest.of(request, read, check.change(), () -> isPast(deadline), earlier);
+        latest.put(check.review().id(), computed);
+        return computed;
+    }
+
+    private Optional<EffectDigest> cached(OpenRead read, ReviewCheck check) {
+        return Optional.ofNullable(latest.getIfPresent(check.review().id()))
+                .filter(digest -> digest.revision() <= read.revision());
+    }
+
+    private static boolean differs(ReviewCheck check, EffectDigest digest) {
+        return check.change()
+                .effect()
+                .filter(stored -> !stored.digest().equals(digest.digest()))
+                .isPresent();
+    }
+
+    private boolean isPast(long deadline) {
+        return nanos.getAsLong() - deadline > 0;
+    }
+
+    /**
+     * Returns a function that tells one read why a review is outdated. Once the read has used up its time, the function falls back to the
+     * latest known effect, and later reads continue the work. That is safe, because an approval never relies on it.
+     */
+    public Function<ReviewCheck, Optional<Outcome.ReviewOutdated>> outdatedIn(ApiRequest request, OpenRead read) {
+        long end = nanos.getAsLong() + COMPUTING_PER_READ_MAX.toNanos();
+        return check -> {
+            if (!check.review().awaitsDecision(read.view())) {
+                return Optional.empty();
+            }
+            return check.outdated()
+                    .or(() -> seemsChanged(request, read, check, end)
+                            ? Optional.of(
+                                    new Outcome.ReviewOutdated(check.review().id(), false))
+                            : Optional.empty());
+        };
+    }
+
+    private boolean seemsChanged(ApiRequest request, OpenRead read, ReviewCheck check, long end) {
+        if (check.change()
+                .effect()
+                .filter(stored -> check.isEffectOvertaken(stored.revision()))
+                .isEmpty()) {
+            return false;
+        }
+        try {
+            return isPast(end)
+                    ? wasChanged(read, check)
+                    : hasChanged(request, read, check, nanos.getAsLong() + COMPUTING_PER_REVIEW_MAX.toNanos());
+        } catch (Problem outOfTimeOrMemory) {
+            return wasChanged(read, check);
+        }
+    }
+
+    private boolean wasChanged(OpenRead read, ReviewCheck check) {
+        return cached(read, check).filter(digest -> differs(check, digest)).isPresent();
+    }
+}

@@ -1,0 +1,222 @@
+package dev.parley.http.api.review;
+
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.HealthQueries;
+import dev.parley.http.api.answer.Outcomes;
+import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ChangeCensus;
+import dev.parley.http.api.config.ConfigChanges;
+import dev.parley.http.api.config.PrefixSchemaCheck;
+import dev.parley.http.api.read.OpenRead;
+import dev.parley.http.api.read.ReadLevel;
+import dev.parley.http.api.rollout.ConfigRolloutResource;
+import dev.parley.http.api.rollout.RolloutBody;
+import dev.parley.http.api.route.ApiRequest;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.ConfigCommand.ProposeChecked;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.ReviewCommand;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.command.SchemaEdit;
+import dev.parley.store.command.Submission;
+import dev.parley.store.config.ConfigLevel;
+import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.replica.Replica;
+import dev.parley.store.rollout.Census;
+import dev.parley.store.rollout.RolloutPlan;
+import dev.parley.store.view.RememberedAnswers;
+import dev.parley.store.view.Review;
+import dev.parley.store.view.ReviewNeeds;
+import dev.parley.store.view.Reviews;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks what the state machine cannot check before a review is opened or approved, and builds the submission. One for each request. */
+final class ReviewSubmissions {
+
+    private final ConfigChanges changes;
+    private final ReviewEffects effects;
+    private final HealthQueries healthQueries;
+    private final PrefixSchemaCheck schemaCheck;
+    private final ApiRequest request;
+    private final WriteHeaders headers;
+    private final Duration timeout;
+    private final long deadline;
+
+    ReviewSubmissions(
+            ConfigChanges changes,
+            ReviewEffects effects,
+            HealthQueries healthQueries,
+            ApiRequest request,
+            Duration timeout) {
+        this.changes = changes;
+        this.effects = effects;
+        this.healthQueries = healthQueries;
+        this.schemaCheck = new PrefixSchemaCheck(changes.applications().checker());
+        this.request = request;
+        this.headers = WriteHeaders.of(request);
+        this.timeout = timeout;
+        this.deadline = changes.nanos().getAsLong() + timeout.toNanos();
+    }
+
+    Submission opening(ReviewBody body, Bytes content) {
+        requireUsable(body.schemas());
+        if (body.entries().isEmpty()) {
+            var change = new ReviewedChange(Optional.empty(), body.schemas(), body.comment(), Optional.empty());
+            return headers.submission(openingCommand(change), request, content);
+        }
+        ConfigProposer.Request requested = body.entries().get();
+        long checkedAt = assuming(body.schemas()).validate(request, requested);
+        Optional<Census> census = changes.censuses().take(request, requested);
+        ConfigProposer.Request staged = requested.plan().isPresent() || census.isEmpty()
+                ? requested
+                : RolloutBody.defaultStages(request, timeout, requested.changes(), census)
+                        .map(stages -> requested.inStages(RolloutBody.planOf(stages)))
+                        .orElse(requested);
+        requireHealthy(staged);
+        var change = new ReviewedChange(
+                Optional.of(staged.commandCheckedAt(checkedAt)), body.schemas(), body.comment(), Optional.empty());
+        Command open = ChangeCensus.attach(census, List.of(), openingCommand(change));
+        return changes.applications()
+                .admit(request, staged, deadline, checked -> headers.submission(open, request, content));
+    }
+
+    /** The permissions come first, because what is wrong with the values reveals them. */
+    private void requireUsable(List<SchemaEdit> schemas) {
+        Caller caller = request.caller();
+        for (int i = 0; i < schemas.size(); i++) {
+            SchemaEdit edit = schemas.get(i);
+            caller.require(ReviewNeeds.toRequest(edit, caller::may));
+            if (edit.json().isPresent()) {
+                PrefixSchemaCheck.requireReadable(caller, edit.prefix());
+                schemaCheck.requireWellFormed(edit.json().get(), "/schemas/" + i + "/schema");
+            }
+        }
+    }
+
+    private Command openingCommand(ReviewedChange change) {
+        try (OpenRead read = readNewest()) {
+            if (!ConfigLevel.isSupportedByAllMembers(read.view(), EntryCodec.LEVEL_OF_PLANS)) {
+                return change.entries()
+                        .filter(entries -> change.schemas().isEmpty())
+                        .map(ReviewCommand.OpenReview::new)
+                        .orElseThrow(() -> Outcomes.refusal(Replica.Refusal.UPGRADE_UNFINISHED));
+            }
+            // A repeated request gets its first answer, even if values violate its schemas by now.
+            if (!headers.isAnswered(request.caller(), read.view())) {
+                requireSatisfied(read, change);
+            }
+            return new ReviewCommand.OpenReviewOfEffect(
+                    change.with(effects.of(request, read, change, deadline)), outdatedRival(read));
+        }
+    }
+
+    /** The id of the oldest outdated review whose place the new one could take at a limit; 0 if there is none. */
+    private long outdatedRival(OpenRead read) {
+        var outdated = effects.outdatedIn(request, read);
+        return Reviews.fullLimit(read.view(), read.revision(), request.caller().user()).stream()
+                .flatMap(limit -> limit.reviews().stream())
+                .filter(review -> outdated.apply(new ReviewCheck(read.view(), read.revision(), review))
+                        .isPresent())
+                .mapToLong(Review::id)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** The review as it is now, if the caller may write everything that it changes. */
+    ReviewedChange toApprove(long id) {
+        try (OpenRead read = readNewest()) {
+            ReviewedChange change = ReviewJson.find(request.caller(), read, id).change();
+            ReviewNeeds.toAccess(change, Verb.WRITE, request.caller()::may).forEach(request.caller()::require);
+            return change;
+        }
+    }
+
+    /**
+     * Checks the review against the newest state, because schemas, other layers and metrics may have changed since it was opened.
+     *
+     * @param attempt counted from 0; the state machine asks for another one if a change overtakes this check
+     */
+    Submission approval(long id, long attempt) {
+        ReviewedChange change;
+        long checkedAt;
+        try (OpenRead read = readNewest()) {
+            ReviewCheck check = ReviewJson.find(request.caller(), read, id);
+            if (refusal(read, check).orElse(null) instanceof Outcome.Refused refusal) {
+                return repetition(read, approval(id, attempt, 0, Optional.empty()))
+                        .orElseThrow(() -> Outcomes.problem(refusal, read.revision(), Outcomes.Asked.NOTHING));
+            }
+            change = check.change();
+            checkedAt = read.revision();
+            requireSatisfied(read, change);
+        }
+        Optional<ProposeChecked> stored = change.toPropose();
+        if (stored.isEmpty()) {
+            return approval(id, attempt, checkedAt, Optional.empty());
+        }
+        ConfigProposer.Request entries = ConfigProposer.Request.of(stored.get(), timeout);
+        Optional<Census> census = changes.censuses().take(request, entries);
+        assuming(change.schemas()).requireValid(request.caller(), entries);
+        requireHealthy(entries);
+        long openedAt = stored.get().checkedRevision() > 0 ? stored.get().checkedRevision() : id;
+        return changes.applications()
+                // This check reads a later state than that of the effect, so the earlier revision stands for both.
+                .admitReviewed(
+                        request, entries, openedAt, deadline, checked -> approval(id, attempt, checkedAt, census));
+    }
+
+    private Optional<Outcome> refusal(OpenRead read, ReviewCheck check) {
+        return check.approvalRefusal(request.caller().user())
+                .or(() -> effects.hasChanged(request, read, check, deadline)
+                        ? Optional.of(new Outcome.ReviewOutdated(check.review().id(), false))
+                        : Optional.empty());
+    }
+
+    /** A repeated request is not refused, because it must get its first answer. */
+    private Optional<Submission> repetition(OpenRead read, Submission submission) {
+        return submission
+                .idempotency()
+                .filter(sent ->
+                        RememberedAnswers.has(read.view(), request.caller().scoped(sent.key())))
+                .map(answered -> submission);
+    }
+
+    private Submission approval(long id, long attempt, long checkedAt, Optional<Census> census) {
+        Command approve = new ReviewCommand.ApproveReview(id, checkedAt, timeout.toMillis());
+        return headers.part(ChangeCensus.attach(census, List.of(), approve), request, Bytes.EMPTY, attempt);
+    }
+
+    /** Checks the values that stay against the new schemas. */
+    private void requireSatisfied(OpenRead read, ReviewedChange change) {
+        Set<Key> replaced = Set.copyOf(change.paths());
+        for (SchemaEdit edit : change.schemas()) {
+            if (edit.json().isPresent() && !edit.isForced()) {
+                schemaCheck.requireSatisfied(
+                        read, request.caller(), edit.prefix(), edit.json().get(), replaced);
+            }
+        }
+    }
+
+    private ConfigChanges assuming(List<SchemaEdit> schemas) {
+        return new ConfigChanges(
+                changes.proposer().assuming(schemas), changes.applications(), changes.censuses(), changes.nanos());
+    }
+
+    private void requireHealthy(ConfigProposer.Request change) {
+        change.plan()
+                .flatMap(RolloutPlan::healthQuery)
+                .ifPresent(
+                        query -> ConfigRolloutResource.requirePassing(healthQueries, request, headers, change, query));
+    }
+
+    private OpenRead readNewest() {
+        return new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica());
+    }
+}
