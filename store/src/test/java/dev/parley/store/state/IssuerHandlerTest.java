@@ -14,11 +14,15 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.ProtectedScope;
+import dev.parley.store.command.ProtectionCommand;
+import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
+import dev.parley.store.view.Protections;
 import java.net.URL;
 import java.time.Duration;
 import java.util.List;
@@ -220,5 +224,22 @@ final class IssuerHandlerTest {
         for (long passed = 0; passed <= intervals * TokenSweep.INTERVAL.toMillis(); passed += 2_000) {
             script.run(new LeaderCommand.Tick(epoch, fromMillis + passed));
         }
+    }
+
+    @Test
+    void peopleWhoAreDeletedWithTheirIssuerLoseTheirExemptions() {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_PLANS));
+        stores(signIn("s1", "bob", "admins"));
+        run(new ProtectionCommand.Protect(
+                new ProtectedScope.Selection(List.of(ProtectedScope.profile("prod"))),
+                new ProtectionPolicy(1, List.of(), List.of("ann", "bob"), Duration.ZERO)));
+
+        run(new IssuerCommand.DeleteIssuer("corp"));
+        assertEquals(
+                List.of("ann"),
+                Protections.all(script.map, script.revision())
+                        .getFirst()
+                        .policy()
+                        .exemptUsers());
     }
 }
