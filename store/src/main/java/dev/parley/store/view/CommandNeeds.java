@@ -259,7 +259,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
                                 propose.unchanged().ranges().stream()
                                         .map(range -> Need.of(Verb.READ, AccessKind.CONFIG, range)))
                         .toList();
-            case ConfigCommand.ProposeChecked propose -> ofChecked(propose, this::may);
+            case ConfigCommand.ProposeChecked propose -> ofChecked(propose);
             // Without the incident permission, it is an ordinary release.
             case ConfigCommand.ProposeRollback rollback -> of(rollback.release());
             // Nodes vote, and end what they proposed for somebody. No request makes these.
@@ -330,13 +330,13 @@ public record CommandNeeds(MapView view, long revision, String user) {
         return toChangeSchema(KeyRange.prefix(Bytes.utf8(application + "/")), may);
     }
 
-    private static List<Need> ofChecked(ConfigCommand.ProposeChecked propose, Predicate<Need> may) {
-        List<Need> needs = new ArrayList<>(write(propose.proposal().paths().stream()));
+    private List<Need> ofChecked(ConfigCommand.ProposeChecked propose) {
+        List<Need> needs = new ArrayList<>(of(propose.proposal()));
         propose.unchanged().stream()
                 .flatMap(unchanged -> unchanged.ranges().stream())
                 .forEach(range -> needs.add(Need.of(Verb.READ, AccessKind.CONFIG, range)));
         ApplicationSchemas.redefinedBy(propose.proposal().changes())
-                .forEach(application -> needs.add(ofApplicationSchema(application, may)));
+                .forEach(application -> needs.add(ofApplicationSchema(application, this::may)));
         return needs;
     }
 

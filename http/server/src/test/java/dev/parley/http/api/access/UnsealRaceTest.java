@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plain text never wins over a secret that is written at the same time. Requests are written with single quotes in place of double quotes. */
 final class UnsealRaceTest {
@@ -95,6 +96,37 @@ final class UnsealRaceTest {
                     case "rollback" -> "POST /v1/config-rollbacks {'prefix':'orders/','revision':" + past + "}";
                     default -> "POST /v1/config-rollouts {" + PLAIN + "," + STAGES + "}";
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"opening", "waiting", "approval"})
+    void aReviewCannotReplaceASecretThatIsNewerThanItsCheck(String moment) {
+        // A staged secret changes no stable value, so nothing else keeps the review from being approved.
+        String sealing = "POST /v1/config-rollouts {'changes':[{'path':'orders/prod/DB_PASSWORD','value':" + sealed
+                + "}]," + STAGES + "}";
+        boolean doraOpens = moment.equals("opening");
+        if (moment.equals("approval") || doraOpens) {
+            overtakeWith(sealing);
+        }
+        HttpReply reply = send(doraOpens ? dora : root, "POST /v1/config-reviews {" + PLAIN + "}");
+        if (moment.equals("waiting")) {
+            ok(root, sealing);
+        }
+        if (reply.status() == 201) {
+            reply = send(
+                    doraOpens ? root : dora,
+                    "POST /v1/config-reviews/" + reply.json().path("id").asText() + ":approve");
+        }
+        assertEquals("would-unseal", reply.problem(), reply::body);
+    }
+
+    @Test
+    void aReviewThatInsistsOnUnsealingCanBeApproved() {
+        ok(root, "PUT " + LAYER + "db/password " + sealed);
+        JsonNode review = ok(root, "POST /v1/config-reviews?unseal=true {" + PLAIN + "}");
+        overtakeWith("PUT " + LAYER + "token " + sealed);
+        ok(dora, "POST /v1/config-reviews/" + review.path("id").asText() + ":approve");
+        assertEquals("plain", ok(dora, "GET " + LAYER + "db/password").asText());
     }
 
     @Test
