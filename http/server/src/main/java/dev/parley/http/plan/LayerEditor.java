@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.ExpansionBudget;
 import dev.parley.http.appconfig.JsonEquality;
@@ -116,7 +115,7 @@ public final class LayerEditor {
             var editor = new LayerEditor(new ConfigLayer(layer.prefix(), others));
             MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), written)))
                     .properties()
-                    .forEach(property -> editor.overwrite(NamedSetting.single(property)));
+                    .forEach(property -> editor.overwrite(NamedSetting.single(property), Set.of()));
             return editor.changes();
         } catch (UnrepresentableConfig tooLarge) {
             // No application can read such a layer, and the effect of the change says so.
@@ -128,13 +127,14 @@ public final class LayerEditor {
      * Gives the layer the values of a setting. A name is added only if the layer has no spelling of it.
      *
      * @param needsExactName whether to add the name beside other spellings too, because a weaker layer defines exactly this name
+     * @param spared the other spellings that keep their values
      * @throws PlanRefusal if another entry is in the way of a new one
      */
-    void assign(NamedSetting setting, boolean needsExactName) {
+    void assign(NamedSetting setting, boolean needsExactName, Set<String> spared) {
         if (!setting.isList()) {
             stored.indexedElementsOf(setting.name()).forEach(this::remove);
         }
-        boolean isStored = overwrite(setting);
+        boolean isStored = overwrite(setting, spared);
         for (Property part : setting.parts()) {
             boolean hasExactName = stored.named(part.name()).stream()
                     .anyMatch(property -> property.name().equals(part.name()));
@@ -145,13 +145,14 @@ public final class LayerEditor {
     }
 
     /** Returns whether some stored value now stands for the whole setting. */
-    private boolean overwrite(NamedSetting setting) {
+    private boolean overwrite(NamedSetting setting, Set<String> spared) {
         if (setting.isIndexed()) {
             replaceElements(setting);
             return false;
         }
         JsonNode value = setting.value();
         Set<Property> spellings = stored.named(setting.name());
+        spellings.removeIf(spelling -> spared.contains(spelling.name()));
         for (Property spelling : spellings) {
             JsonNode current = JsonReader.stored(spelling.json());
             write(spelling, spelling.name().equals(setting.name()) ? value : inTypeOf(current, value));
@@ -167,7 +168,7 @@ public final class LayerEditor {
     /** A list is replaced as a whole, so only the elements that have exactly the name of a new one stay in their places. */
     private void replaceElements(NamedSetting list) {
         Map<String, Property> wanted = Maps.uniqueIndex(list.parts(), Property::name);
-        for (Property former : Sets.union(stored.named(list.name()), stored.elementsOf(list.name()))) {
+        for (Property former : stored.related(list.name(), true)) {
             Property part = wanted.get(former.name());
             write(former, part == null ? MissingNode.getInstance() : JsonReader.stored(part.json()));
         }

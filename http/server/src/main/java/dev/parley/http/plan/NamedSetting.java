@@ -8,7 +8,6 @@ import dev.parley.http.appconfig.Property;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.message.JsonReader;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -57,10 +56,18 @@ record NamedSetting(String name, List<Property> parts) {
 
     /** The strongest layer that supplies a part. */
     String layer() {
-        return Collections.max(
-                        parts, Comparator.comparingInt(part -> part.source().rank()))
-                .source()
-                .layer();
+        return strongestSource().layer();
+    }
+
+    int rank() {
+        return strongestSource().rank();
+    }
+
+    private Property.Source strongestSource() {
+        return parts.stream()
+                .map(Property::source)
+                .max(Comparator.comparingInt(Property.Source::rank))
+                .orElseThrow();
     }
 
     /** The path of the setting within its layer. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.MergedConfig;
@@ -16,13 +17,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -68,6 +72,10 @@ public final class Promotion {
     private final SortedMap<String, NamedSetting> target;
     private final SpellingIndex<NamedSetting> sourceSpellings;
     private final SpellingIndex<NamedSetting> targetSpellings;
+
+    /** For a variable such as {@code HOSTS_0}, the lists of the source of which it is an element. */
+    private final Map<String, List<NamedSetting>> sourceLists = new HashMap<>();
+
     private final Set<String> selected = new TreeSet<>();
 
     /** The selected sections. The empty name stands for everything. */
@@ -85,6 +93,11 @@ public final class Promotion {
         target = NamedSetting.of(MergedConfig.of(targetStack).properties());
         sourceSpellings = new SpellingIndex<>(source.values(), NamedSetting::name);
         targetSpellings = new SpellingIndex<>(target.values(), NamedSetting::name);
+        source.values().stream()
+                .filter(NamedSetting::isList)
+                .forEach(list -> sourceSpellings.elementsOf(list.name()).forEach(element -> sourceLists
+                        .computeIfAbsent(element.name(), absent -> new ArrayList<>())
+                        .add(list)));
     }
 
     /**
@@ -136,10 +149,7 @@ public final class Promotion {
     }
 
     private static NamedSetting strongest(Collection<NamedSetting> spellings) {
-        return Collections.max(
-                spellings,
-                Comparator.comparingInt(
-                        setting -> setting.parts().getFirst().source().rank()));
+        return Collections.max(spellings, Comparator.comparingInt(NamedSetting::rank));
     }
 
     /** @throws PlanRefusal if a selected value cannot be stored in the target layer */
@@ -160,7 +170,8 @@ public final class Promotion {
                 remaining.add(new Remaining(difference(setting, counterparts), reason.get()));
             } else {
                 requireStillSealed(setting, counterparts);
-                editor.assign(resealed(setting, resealer), target.containsKey(setting.name()));
+                editor.assign(
+                        resealed(setting, resealer), target.containsKey(setting.name()), distinctSpellings(setting));
                 promoted.add(difference(setting, counterparts));
             }
         }
@@ -180,32 +191,52 @@ public final class Promotion {
 
     /** The target's settings from which a program would read this one: its exact name, and the spellings of the strongest layer. */
     private List<NamedSetting> counterparts(NamedSetting setting) {
-        Set<NamedSetting> spellings = targetSpellings.named(setting.name());
-        if (setting.isList()) {
-            spellings.addAll(targetSpellings.elementsOf(setting.name()));
-        }
+        Set<NamedSetting> spellings = targetSpellings.related(setting.name(), setting.isList());
+        Set<String> distinct = distinctSpellings(setting);
+        spellings.removeIf(other -> distinct.contains(other.name()));
         String layer = spellings.isEmpty() ? "" : strongest(spellings).layer();
         return spellings.stream()
                 .filter(other -> other.layer().equals(layer) || other.name().equals(setting.name()))
-                .sorted(Comparator.comparing(other -> !other.layer().equals(layer)))
+                .sorted(Comparator.comparing((NamedSetting other) -> hasValueOf(other, setting))
+                        .thenComparing(other -> -other.rank()))
                 .toList();
     }
 
     private static boolean isEqual(NamedSetting setting, List<NamedSetting> counterparts) {
-        JsonNode value = setting.value();
-        return !counterparts.isEmpty()
-                && counterparts.stream()
-                        .allMatch(other -> JsonEquality.same(
-                                other.value(),
-                                other.name().equals(setting.name())
-                                        ? value
-                                        : LayerEditor.inTypeOf(other.value(), value)));
+        return !counterparts.isEmpty() && counterparts.stream().allMatch(other -> hasValueOf(other, setting));
     }
 
-    /** Whether a stronger layer of the source spells the name differently, so that the source's programs do not use this value. */
+    private static boolean hasValueOf(NamedSetting counterpart, NamedSetting setting) {
+        JsonNode current = counterpart.value();
+        boolean isExact = counterpart.name().equals(setting.name());
+        return JsonEquality.same(current, isExact ? setting.value() : LayerEditor.inTypeOf(current, setting.value()));
+    }
+
+    /**
+     * Whether a stronger layer of the source defines the setting in another spelling. The two must not meet in the target's one layer, so
+     * the weaker one is copied only if it alone is selected.
+     */
     private boolean isOverridden(NamedSetting setting) {
-        return !selected.contains(setting.name())
-                && !strongest(sourceSpellings.named(setting.name())).layer().equals(setting.layer());
+        return Stream.concat(sourceSpellings.related(setting.name(), setting.isList()).stream(), listsAround(setting))
+                .filter(other -> other.rank() > setting.rank())
+                .anyMatch(stronger -> !selected.contains(setting.name()) || isSelected(stronger));
+    }
+
+    private Stream<NamedSetting> listsAround(NamedSetting element) {
+        return sourceLists.getOrDefault(element.name(), List.of()).stream();
+    }
+
+    private boolean isSelected(NamedSetting setting) {
+        return selected.contains(setting.name()) || (isOwn(setting) && isInSection(setting.name()));
+    }
+
+    /** Programs get {@code http_proxy} and {@code HTTP_PROXY} under their own names, so a source layer can give them two values. */
+    private Set<String> distinctSpellings(NamedSetting setting) {
+        return sourceSpellings.named(setting.name()).stream()
+                .filter(other -> other.rank() == setting.rank() && !hasValueOf(other, setting))
+                .map(NamedSetting::name)
+                .filter(name -> ConfigVariables.isVariableName(name) && ConfigVariables.isVariableName(setting.name()))
+                .collect(Collectors.toSet());
     }
 
     private Optional<Reason> reasonToSkip(NamedSetting setting, List<NamedSetting> counterparts) {

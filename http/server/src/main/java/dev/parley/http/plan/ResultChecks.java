@@ -1,21 +1,28 @@
 package dev.parley.http.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Sets;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.EntryLeaf;
+import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.LayerNames;
+import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.http.appconfig.Property;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The warnings that follow from the result of a change alone, and that every kind of change therefore gets. */
@@ -23,6 +30,7 @@ public final class ResultChecks {
     private final List<String> emptiedLayers = new ArrayList<>();
     private final List<String> deletedSecrets = new ArrayList<>();
     private final List<String> otherSpellings = new ArrayList<>();
+    private final Set<String> contradictions = new TreeSet<>();
 
     /** The changes of each layer, by its prefix. Changes outside of layers are left out. */
     public static SortedMap<String, List<ConfigChange>> byLayer(List<ConfigChange> changes) {
@@ -65,6 +73,26 @@ public final class ResultChecks {
     public void checkSpellings(ConfigLayer layer, List<ConfigChange> changes) {
         LayerEditor.followers(layer, changes)
                 .forEach(follower -> otherSpellings.add(follower.path().toString()));
+        Map<String, Bytes> written = new LinkedHashMap<>();
+        changes.forEach(change -> change.json().ifPresent(json -> written.put(entryOf(layer, change), json)));
+        List<Property> definitions = MergedConfig.of(List.of(new ConfigLayer(layer.prefix(), written)))
+                .definitions();
+        var spellings = new SpellingIndex<>(definitions, Property::name);
+        Set<Property> compared = Sets.newIdentityHashSet();
+        for (Property definition : definitions) {
+            if (!compared.contains(definition)) {
+                Set<Property> group = spellings.named(definition.name());
+                compared.addAll(group);
+                if (group.size() > 1 && !group.stream().allMatch(other -> hasValueOf(other, definition))) {
+                    group.forEach(other -> contradictions.add(other.source().path()));
+                }
+            }
+        }
+    }
+
+    private static boolean hasValueOf(Property one, Property other) {
+        JsonNode value = JsonReader.stored(one.json());
+        return JsonEquality.same(value, LayerEditor.inTypeOf(value, JsonReader.stored(other.json())));
     }
 
     private static String entryOf(ConfigLayer layer, ConfigChange change) {
@@ -89,6 +117,11 @@ public final class ResultChecks {
                                 PlanWarning.Type.OTHER_SPELLING,
                                 otherSpellings,
                                 list -> "another spelling of a changed name keeps its old value in " + list
+                                        + ", so programs may read either value or fail to start"),
+                        PlanWarning.about(
+                                PlanWarning.Type.OTHER_SPELLING,
+                                contradictions,
+                                list -> "the change gives different values to the spellings of one name in " + list
                                         + ", so programs may read either value or fail to start"))
                 .flatMap(Optional::stream)
                 .toList();

@@ -45,6 +45,15 @@ final class SpellingIndex<T> {
         return found;
     }
 
+    /** The spellings of a name, and of its elements if it is a list. */
+    Set<T> related(String name, boolean isList) {
+        Set<T> found = named(name);
+        if (isList) {
+            found.addAll(elementsOf(name));
+        }
+        return found;
+    }
+
     /** The items that are written as elements of the list, such as {@code hosts[0].port}. */
     Set<T> indexedElementsOf(String list) {
         Set<T> found = new LinkedHashSet<>();

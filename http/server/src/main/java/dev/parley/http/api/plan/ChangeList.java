@@ -4,15 +4,13 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Collects computed changes, and gives up as soon as they exceed one release, so that a plan for a huge range needs little memory. */
 final class ChangeList {
-    private final SortedMap<Key, ConfigChange> changes = new TreeMap<>();
+    private final List<ConfigChange> changes = new ArrayList<>();
     private final String subject;
     private long valueBytes;
 
@@ -23,7 +21,7 @@ final class ChangeList {
 
     /** Returns true, so that a scan goes on. */
     boolean add(ConfigChange change) {
-        changes.put(change.path(), change);
+        changes.add(change);
         valueBytes += change.json().map(Bytes::size).orElse(0);
         if (changes.size() > Limits.CHANGES_PER_PROPOSAL_MAX || valueBytes > Limits.VALUE_BYTES_MAX) {
             throw Problem.of(
@@ -35,8 +33,7 @@ final class ChangeList {
         return true;
     }
 
-    /** Sorted by path. */
     List<ConfigChange> toList() {
-        return List.copyOf(changes.values());
+        return List.copyOf(changes);
     }
 }

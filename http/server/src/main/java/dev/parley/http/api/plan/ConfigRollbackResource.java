@@ -68,8 +68,7 @@ public final class ConfigRollbackResource implements Resource {
 
     /** Whoever can read the range may learn which paths differ, and so needs to write only those, as in any release. */
     private static void requirePermission(Caller caller, Rollback rollback) {
-        if (!caller.may(Need.of(Verb.READ, AccessKind.CONFIG, rollback.range()))
-                || !caller.may(new Need.Somewhere(Verb.WRITE, AccessKind.CONFIG, rollback.range()))) {
+        if (!caller.may(Need.of(Verb.READ, AccessKind.CONFIG, rollback.range()))) {
             caller.require(Need.of(Verb.WRITE, AccessKind.CONFIG, rollback.range()));
         }
     }

@@ -6,10 +6,12 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
+import dev.parley.store.access.Permission;
 import dev.parley.store.access.Verb;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
@@ -77,10 +79,18 @@ public record SecretCopies(SealingKeys keys, RandomGenerator nonces) {
 
     private static boolean disclosesNothing(OpenRead read, String source, String target) {
         return Access.all(read.view(), Access.Family.ROLE, read.revision()).stream()
+                .map(Access.Role.class::cast)
+                .filter(role ->
+                        role.permissions().all().stream().anyMatch(permission -> opensPartOf(permission, target)))
                 .map(role -> Access.rights(read.view(), List.of(role.name()), read.revision()))
-                .allMatch(rights -> rights.missing(HistoryRedactor.toOpen(source))
-                                .isEmpty()
-                        || rights.missing(new Need.Somewhere(Verb.READ, AccessKind.SECRET, Planning.range(target)))
-                                .isPresent());
+                .allMatch(
+                        rights -> rights.missing(HistoryRedactor.toOpen(source)).isEmpty());
+    }
+
+    /** A part counts, because a user's roles can add up to the whole layer. */
+    private static boolean opensPartOf(Permission permission, String layer) {
+        return permission.kind() == AccessKind.SECRET
+                && permission.range().overlaps(Planning.range(layer))
+                && permission.profile().map(LayerNames.profileOf(layer)::equals).orElse(true);
     }
 }

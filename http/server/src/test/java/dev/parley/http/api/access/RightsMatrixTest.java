@@ -67,6 +67,7 @@ final class RightsMatrixTest {
             Map.entry("POST /v1/config-releases", "{'changes':[{'path':'app/2','value':1}]}"),
             Map.entry("POST /v1/config-reviews", "{'changes':[{'path':'app/3','value':1}]}"),
             Map.entry("POST /v1/config-seals", "{'layer':'app/prod/','value':'x'}"),
+            Map.entry("POST /v1/config-plans", "{'rollback':{'prefix':'app/','revision':1}}"),
             Map.entry("POST /v1/config-rollbacks", "{'prefix':'app/','revision':1}"),
             Map.entry("POST /v1/config-rollouts", "{'changes':[{'path':'app/2','value':2}]," + STAGES + "}"),
             Map.entry("POST /v1/processes:batch", "{'items':[{'name':'app-b'," + PROCESS + "}]}"),
